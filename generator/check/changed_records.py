@@ -14,11 +14,7 @@ def change_findings(books: Books) -> Iterator[Finding]:
     for resource in package.resources:
         column = resource.table.schema.name_of("changes") or ""
         for index, cell in enumerate(resource.table.texts.get(column, ())):
-            others = (
-                f"{other_record.item.name}/{other_record.stem}"
-                for other_record in package.resources
-                if other_record is not resource
-            )
-            if cell and cell not in others:
+            others = (other for other in package.resources if other is not resource)
+            if cell and not any(cell == f"{other.item.name}/{other.stem}" for other in others):
                 place = Place(resource.path, resource.table.line_of(index, column), column)
                 yield Finding.of("changed-record-missing", place, column=column)

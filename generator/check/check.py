@@ -98,10 +98,10 @@ class Check:
     def validate(cls, item: DisclosureItem, items: Mapping[str, Sequence[DisclosureItem]]) -> None:
         """Raise SetupError unless the options fit ``item``, and all versions of the ``items`` they name."""
         with setup_errors(item, cls.name):
-            for check, written in zip(
-                item.rules(cls), cls.statements(item.written_checks[cls.name]), strict=True
-            ):
-                for need in (*cls.needs, *(need for key in written for need in cls.needs_with.get(key, ()))):
+            statements = cls.statements(item.written_checks[cls.name])
+            for check, written in zip(item.rules(cls), statements, strict=True):
+                companions = [need for key in written for need in cls.needs_with.get(key, ())]
+                for need in (*cls.needs, *companions):
                     require_written(written, need)
                 if "item" in written and written["item"] not in items:
                     raise OptionError(_("There is no disclosure item “{item}”").format(item=written["item"]))
@@ -132,18 +132,15 @@ class Rule(Check):
         ``default`` is the name to use if the rule checks the main table and not a part.
         """
         words = join_list(word for words in self.where.values() for word in words)
-        return (self.part or default) + as_aside(words) if words else self.part or default
+        title = self.part or default
+        return title + as_aside(words) if words else title
 
     @classmethod
     def statements(cls, written: Mapping[str, object]) -> Sequence[Mapping[str, object]]:
         """Return the options of each rule."""
         rules = written.get("rules")
-        if (
-            len(written) == 1
-            and isinstance(rules, list)
-            and rules
-            and all(isinstance(rule, dict) for rule in rules)
-        ):
+        has_only_rules = len(written) == 1 and bool(rules)
+        if has_only_rules and isinstance(rules, list) and all(isinstance(rule, dict) for rule in rules):
             return rules
         raise OptionError(_("Should be written as rules: [{…}, {…}]"))
 

@@ -23,17 +23,15 @@ from generator.core.values.table import Table
 
 @dataclass(frozen=True, slots=True)
 class CheckContext:
-    """What a check needs besides its rows: statutes, today's date, thresholds in yuan and other tables.
-
-    ``others`` maps an item to its resources that are not held back, oldest first. ``shown`` contains the
-    resources that have been published with their present content.
-    """
+    """What a check needs besides its rows: statutes, today's date, thresholds in yuan and other tables."""
 
     statutes: Statutes
     as_of: date
     thresholds: Mapping[str, Decimal]
     workdays: Workdays
+    # By item, its resources that are not held back, oldest first.
     others: Mapping[str, Sequence[Resource]] = field(default_factory=dict)
+    # The resources that have been published with their present content.
     shown: Container[Resource] = ()
     # The files of each ledger by item and period, including those that are held back.
     ledgers: Mapping[tuple[str, Period], PeriodFiles] = field(default_factory=dict)
@@ -92,7 +90,7 @@ def rows_where(table: Table, where: Mapping[str, Iterable[str]]) -> Sequence[int
     for name, wanted in where.items():
         column = table.standard_column(name)
         words = possible_cells(table.schema.field_named(name), wanted)
-        matching = [i for i in matching if column[i] in words]
+        matching = [index for index in matching if column[index] in words]
     return matching
 
 

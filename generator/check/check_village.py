@@ -55,16 +55,12 @@ class CheckedVillage(NamedTuple):
     @property
     def findings(self) -> tuple[Finding, ...]:
         """Return every finding about the village, sorted by file and position."""
-        of_resources = [
-            finding
-            for resource in self.package.resources
-            for finding in resource.waiting or resource.findings
-        ]
-        # An error in mappings.yaml also holds back the ledgers that need it, but is reported once.
-        of_resources = [finding for finding in of_resources if finding.code != "mapping-invalid"]
-        return tuple(
-            sorted((*self.package.findings, *of_resources), key=lambda finding: finding.place.sort_key)
-        )
+        findings = list(self.package.findings)
+        for resource in self.package.resources:
+            of_resource = resource.waiting or resource.findings
+            # An error in mappings.yaml also holds back the ledgers that need it, but is reported once.
+            findings += [finding for finding in of_resource if finding.code != "mapping-invalid"]
+        return tuple(sorted(findings, key=lambda finding: finding.place.sort_key))
 
 
 def check_tables(package: Package, config: CountyConfig, as_of: date) -> Package:
@@ -107,7 +103,9 @@ def _with_books_findings(package: Package, config: CountyConfig, as_of: date) ->
     books.forget()
     if not by_path:
         return package
-    resources = tuple(_with_findings(r, by_path.get(r.path, ())) for r in package.resources)
+    resources = tuple(
+        _with_findings(resource, by_path.get(resource.path, ())) for resource in package.resources
+    )
     return replace(package, resources=resources)
 
 
@@ -115,16 +113,16 @@ def _checked_resources(package: Package, context: CheckContext) -> tuple[Resourc
     """Check each table on its own, then against other periods, then against other items."""
     records = with_announced_runoffs(package.resources)
     context = replace(context, ledgers=_ledger_periods(records), elections=readable_elections(records))
-    resources = [_with_findings(r, _single_table_findings(r, context)) for r in records]
+    resources = [_with_findings(record, _single_table_findings(record, context)) for record in records]
     checked: list[Resource] = []
     for name, group in groupby(resources, key=lambda resource: resource.item.name):
         of_item = _with_sequence_findings(list(group), nil_lines(package, name))
         checked.extend(_with_amendment_findings(of_item, package) if name == RULES else of_item)
     context = replace(context, others=_usable_by_item(checked))
-    return tuple(
-        r if r.private_list.is_forgotten else _with_findings(r, check_resource(r, context, across=True))
-        for r in checked
-    )
+    for index, resource in enumerate(checked):
+        if not resource.private_list.is_forgotten:
+            checked[index] = _with_findings(resource, check_resource(resource, context, across=True))
+    return tuple(checked)
 
 
 def _ledger_periods(resources: Iterable[Resource]) -> dict[tuple[str, Period], PeriodFiles]:
@@ -140,7 +138,7 @@ def _single_table_findings(resource: Resource, context: CheckContext) -> list[Fi
     if resource.private_list.is_forgotten:
         return []
     if resource.item.schema.currency:
-        context = replace(context, thresholds={})  # they are in yuan
+        context = replace(context, thresholds={})  # the thresholds are in yuan
     findings = findings_of(TABLE_CHECKS, resource)
     findings += check_resource(_for_schema_checks(resource), context, across=False)
     if not resource.is_held_back and not any(finding.is_error for finding in findings):

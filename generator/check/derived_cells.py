@@ -68,16 +68,11 @@ def _with_entry_doubts(package: Package) -> Iterator[Resource]:
         last: dict[tuple[str, str], Resource] = {}
         for table in tables:
             doubts = []
-            if (
-                table.item.has_check(RunningBalance)
-                and _derived_fields(table.item)
-                and not table.private_list.is_forgotten
-            ):
+            is_ledger = table.item.has_check(RunningBalance) and _derived_fields(table.item)
+            if is_ledger and not table.private_list.is_forgotten:
                 book = table.strand, table.slug
-                entry_doubts = findings_of(
-                    ENTRY_CHECKS,
-                    DerivedTable(table, {}, last.get(book), periods[table.period], package.shown),
-                )
+                derived = DerivedTable(table, {}, last.get(book), periods[table.period], package.shown)
+                entry_doubts = findings_of(ENTRY_CHECKS, derived)
                 # Version 0.4 did not check such a village, so the log has none of these warnings.
                 doubts = [as_note(finding) if table in package.shown else finding for finding in entry_doubts]
                 last[book] = table
@@ -103,7 +98,7 @@ class Everything:
 
 def shortened_items(package: Package) -> frozenset[str]:
     """Return the names of the items in which at least one table leaves derived cells empty."""
-    return frozenset(entry.item.name for entry in package.resources if entry.table.unknown_columns)
+    return frozenset(resource.item.name for resource in package.resources if resource.table.unknown_columns)
 
 
 class DerivableCells(NamedTuple):
@@ -166,14 +161,10 @@ def _complete_all(
     # Ledgers come first: a statement sums them up, and they depend on no other item.
     for group in sorted(groups, key=lambda group: group[0].item.has_check(CrossTotal)):
         name = group[0].item.name
-        strands = groupby(
-            sorted(group, key=lambda resource: resource.strand), key=lambda resource: resource.strand
-        )
-        done = [
-            completed
-            for _strand, strand_tables in strands
-            for completed in _complete_item([*strand_tables], nil_of(name), others, held, shown)
-        ]
+        by_strand = sorted(group, key=lambda resource: resource.strand)
+        done: list[tuple[Resource, Amounts, bool]] = []
+        for _strand, strand_tables in groupby(by_strand, key=lambda resource: resource.strand):
+            done += _complete_item(list(strand_tables), nil_of(name), others, held, shown)
         yield from ((resource, amounts) for resource, amounts, _is_reliable in done)
         # If one of a period's tables is unreliable, the period's total is unknown, so omit the whole period.
         unknown = {resource.period for resource, _amounts, is_reliable in done if not is_reliable}
@@ -193,7 +184,9 @@ def _complete_item(
     }
     # A book that moves to another set carries its balance there too.
     for resource in resources:
-        for former_set in resource.filing.taken_over.values() if resource.table.unknown_columns else ():
+        if not resource.table.unknown_columns:
+            continue
+        for former_set in resource.filing.taken_over.values():
             last_period = last_period_with_gaps.get(former_set, resource.period)
             last_period_with_gaps[former_set] = max(last_period, resource.period)
     for resource in in_order_of_parts(resources):
@@ -251,9 +244,8 @@ def _entry_doubts(derived: DerivedTable) -> tuple[list[Finding], bool]:
     doubts = findings_of(ENTRY_CHECKS, derived)
     if doubts and derived.resource in derived.shown:
         # Only the warnings that version 0.4 gave are in the log. Adding one there would log a correction.
-        return [
-            as_note(doubt) if doubt.facts.get("is_newer") else as_reminder(doubt) for doubt in doubts
-        ], False
+        warnings = [as_note(doubt) if doubt.facts.get("is_newer") else as_reminder(doubt) for doubt in doubts]
+        return warnings, False
     return doubts, any(doubt.code not in BALANCE_UNAFFECTED for doubt in doubts)
 
 

@@ -41,18 +41,15 @@ def tables_as_shown(package: Package, config: CountyConfig, as_of: date) -> Pack
     if not any(resource.is_held_back and not resource.item.is_private for resource in checked.resources):
         return checked
     shown = ShownFiles(config.root / LOG)
-    files = {
-        resource.path: replace(
-            resource, was_shown=shown.last(resource) == resource.sha256 and not shown.is_remapped(resource)
-        )
-        for resource in package.resources
-    }
-    changed = {
-        path
-        for path, resource in files.items()
-        if (shown.last(resource) and not resource.was_shown)
-        or shown.online_path(resource.unique_path) != resource.unique_path
-    }
+    files: dict[str, Resource] = {}
+    changed: set[str] = set()
+    for resource in package.resources:
+        last_digest = shown.last(resource)
+        was_shown = last_digest == resource.sha256 and not shown.is_remapped(resource)
+        files[resource.path] = replace(resource, was_shown=was_shown)
+        is_edited = bool(last_digest) and not was_shown
+        if is_edited or shown.online_path(resource.unique_path) != resource.unique_path:
+            changed.add(resource.path)
     reader = PackageReader(config)
 
     def check(versions: Mapping[str, Resource]) -> dict[str, Resource]:

@@ -38,9 +38,8 @@ def check_ledgers(package: Package) -> tuple[Package, Package]:
 def _mistakes_by_path(completed: Package, reported: Container[str]) -> dict[str, list[Finding]]:
     """Return the findings of each ledger whose path is not in ``reported``."""
     mistakes: dict[str, list[Finding]] = {}
-    for _name, group in groupby(
-        filter(_is_money_ledger, completed.resources), key=lambda resource: resource.item.name
-    ):
+    money_ledgers = filter(_is_money_ledger, completed.resources)
+    for _name, group in groupby(money_ledgers, key=lambda resource: resource.item.name):
         ledgers = list(group)
         for ledger in ledgers:
             if ledger.path not in reported and (findings := findings_of(LEDGER_CHECKS, ledger, ledgers)):

@@ -208,12 +208,10 @@ def _read(key: str, shape: OptionShape, value: object) -> object:
             return tuple(value)
         raise OptionError(_("“{key}” should be a list of values, written as [A, B]").format(key=key))
     is_by_column = shape is OptionShape.WORDS_BY_COLUMN
-    if (
-        isinstance(value, dict)
-        and all(map(is_list, value.values()))
-        and (is_by_column or set(value) <= set(KINDS))
-    ):
-        return {name: tuple(words) for name, words in value.items()}
+    if isinstance(value, dict) and all(map(is_list, value.values())):
+        has_valid_keys = is_by_column or set(value) <= set(KINDS)
+        if has_valid_keys:
+            return {name: tuple(words) for name, words in value.items()}
     if is_by_column:
         raise OptionError(_("“{key}” should be written as “{{COLUMN: [WORD, WORD]}}”").format(key=key))
     raise OptionError(

@@ -18,7 +18,9 @@ def form_findings(resource: Resource) -> Iterator[Finding]:
     """Yield a finding for each malformed cell in the column that refers to receipts."""
     table = resource.table
     name = table.schema.name_of(ROLE)
-    for index, text in enumerate(table.texts.get(name, ()) if name is not None else ()):
+    if name is None:
+        return
+    for index, text in enumerate(table.texts.get(name, ())):
         if text and not receipts_in(text):
             yield Finding.of("receipt-form", Place(resource.path, table.lines[index], name))
 

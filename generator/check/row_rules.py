@@ -66,7 +66,9 @@ class Requires(Rule):
         """
         limit = rows.context.thresholds.get(self.threshold) if self.over else None
         articles = rows.articles(self.articles) if self.articles else ()
-        if (self.over and limit is None) or (self.articles is not None and not articles):
+        if self.over and limit is None:
+            return
+        if self.articles is not None and not articles:
             return
         indexes = rows.indexes
         if limit is not None:

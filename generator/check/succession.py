@@ -38,7 +38,8 @@ def successions(villages: Sequence[Village]) -> Iterator[tuple[list[Village], li
             remaining = [other for other in remaining if other not in closed]
         new = [by_slug[slug] for slug in sorted(heirs) if slug in by_slug]
         last = min(village.valid_to for village in closed if village.valid_to is not None)
-        if len(new) == len(heirs) and all(heir.valid_from and heir.valid_from > last for heir in new):
+        are_all_new = all(heir.valid_from and heir.valid_from > last for heir in new)
+        if len(new) == len(heirs) and are_all_new:
             yield closed, new
 
 
@@ -48,7 +49,8 @@ def succession_findings(closed: Sequence[Package], heirs: Sequence[Package]) -> 
     ``heirs`` are the new villages. An item with a missing or held-back table, or an unknown balance, is
     skipped.
     """
-    item_names = {r.item.name for package in heirs for r in package.resources if r.item.has_check(Continuity)}
+    items = (resource.item for package in heirs for resource in package.resources)
+    item_names = {item.name for item in items if item.has_check(Continuity)}
     for name in sorted(item_names):
         last = [_of_one_period(package, name, -1) for package in closed]
         first = [_of_one_period(package, name, 0) for package in heirs]
@@ -74,17 +76,19 @@ def _accounts(tables: Sequence[Resource]) -> list[AccountBalance]:
     )
 
 
-def _of_one_period(package: Package, item: str, at: int) -> list[Resource]:
-    """Return the first or the last tables that a village has of an item."""
+def _of_one_period(package: Package, item: str, position: int) -> list[Resource]:
+    """Return an item's tables of its first period if ``position`` is 0, or of its last if it is -1."""
     tables = package.of_item(item)
-    return [table for table in tables if table.period == tables[at].period]
+    return [table for table in tables if table.period == tables[position].period]
 
 
 def _are_consecutive(last: Sequence[Sequence[Resource]], first: Sequence[Sequence[Resource]]) -> bool:
     """Return whether no table is held back, and there is no gap between the old periods and the new."""
     end = min(tables[0].period.end for tables in last)
     begin = max(tables[0].period.start for tables in first)
-    return begin <= end + _ONE_DAY and not any(r.is_held_back for tables in (*last, *first) for r in tables)
+    return begin <= end + _ONE_DAY and not any(
+        table.is_held_back for tables in (*last, *first) for table in tables
+    )
 
 
 def outside_findings(package: Package, config: CountyConfig) -> Iterator[Finding]:

@@ -148,15 +148,15 @@ class PeriodBalance(Check):
             return [
                 Flow(
                     series=series,
-                    opening=opening[i],
-                    income=income[i],
-                    expense=expense[i],
-                    closing=closing[i],
-                    line=lines[i],
-                    opening_line=lines[i],
+                    opening=opening[row],
+                    income=income[row],
+                    expense=expense[row],
+                    closing=closing[row],
+                    line=lines[row],
+                    opening_line=lines[row],
                     is_declared=True,
                 )
-                for i, series in enumerate(keys)
+                for row, series in enumerate(keys)
             ]
         sums: dict[Series, dict[str, tuple[Decimal, int]]] = {}
         columns = table.column(self.kind), table.column(self.label), table.amounts(self.amount)

@@ -120,19 +120,15 @@ def carried_flows(resource: Resource) -> Sequence[Flow]:
 
 
 class _Closing(NamedTuple):
-    """An account's last closing balance, from ``table``; valid up to and including the period ``until``.
-
-    ``is_missed`` means that the account was already reported as missing. Where each row is an account, that
-    is reported only once. A ledger's account is reported in every period that omits it, because each such
-    period may lack its entries.
-
-    ``behind`` is the balance computed from the earlier periods minus the balance that ``table`` states.
-    """
+    """An account's last closing balance, from ``table``; valid up to and including the period ``until``."""
 
     table: Resource
     flow: Flow
     until: Period
+    # Whether the account was already reported as missing. Where each row is an account, that is reported only
+    # once. A ledger's account is reported in every period that omits it, because each may lack its entries.
     is_missed: bool = False
+    # The balance computed from the earlier periods, minus the balance that ``table`` states.
     behind: Decimal = ZERO
 
 
@@ -464,9 +460,8 @@ def _missing_accounts(
             continue
         closings[slug, series] = closing._replace(is_missed=bool(_check_of(last).opening))
         table = next((table for table in tables if table.book_set == slug), tables[0])
-        if any(
-            series in resource.table.standing for resource in tables if resource.book_set == table.book_set
-        ):
+        of_book_set = (resource for resource in tables if resource.book_set == table.book_set)
+        if any(series in resource.table.standing for resource in of_book_set):
             continue
         facts = {ENTRY: key_at(last.table, closing.flow.line)}
         if _is_idle_deposit(closing, period, balances):

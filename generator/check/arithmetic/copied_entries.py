@@ -25,7 +25,8 @@ def copied_entries(derived: DerivedTable) -> Iterator[Finding]:
     names = [table.schema.name_of(role) or "" for role in _ROLES]
     if not all(names):
         return
-    if derived.earlier and any(day and day < start for day in table.column(names[0])):
+    days = filter(None, table.column(names[0]))
+    if derived.earlier and any(day < start for day in days):
         yield from _shared(resource, derived.earlier, names)
     if not resource.position:
         return

@@ -109,11 +109,14 @@ class CrossTotal(CrossRule):
         other_sums = self.other_sums(rows.context.others.get(self.item, ()), period)
         if other_sums is None or any(map(rows.table.has_default, self.by)):
             return
-        at = self.other_by.index(self.if_used) if self.if_used in self.other_by else None
-        used = {key[at] for key in other_sums} if at is not None else set()
+        position = None
+        used = set()
+        if self.if_used in self.other_by:
+            position = self.other_by.index(self.if_used)
+            used = {key[position] for key in other_sums}
         in_own_words = cache(lambda: self._in_own_words(rows))
         for key, (stated, index) in self._sums(rows).items():
-            if at is not None and key[at] not in used:
+            if position is not None and key[position] not in used:
                 continue
             # A balance that no table states may belong to a long-dormant account.
             computed = other_sums.get(key, ZERO if self.other_series is None else stated)
@@ -200,11 +203,11 @@ class CrossTotal(CrossRule):
         # Skip ledgers that do not state the categories or accounts by which this rule groups or filters.
         named = (*self.other_by, *self.other_where)
         unclear = {resource.period for resource in others if _has_unclear_books(resource, named)}
+        others = [resource for resource in others if resource.period not in unclear]
         others = [
             resource
             for resource in others
-            if resource.period not in unclear
-            and not (resource.table.unstated and any(map(resource.table.has_default, named)))
+            if not (resource.table.unstated and any(map(resource.table.has_default, named)))
         ]
         if self.other_series is not None:
             return self._other_balances(_contiguous_up_to(period.end, others), period.end)
@@ -264,7 +267,8 @@ class CrossTotal(CrossRule):
             table, indexes = self._detail_rows(other)
             series = table.keys(self.other_series or ())
             keys = _standard_keys(table, self.other_by)
-            amounts = (table.column if self.other in table.unknown_columns else table.amounts)(self.other)
+            is_unknown = self.other in table.unknown_columns
+            amounts = table.column(self.other) if is_unknown else table.amounts(self.other)
             for index in indexes:
                 last[other.slug, series[index]] = (keys[index], amounts[index])
         yield from last.values()
@@ -280,7 +284,9 @@ class CrossTotal(CrossRule):
             return table, indexes
         labels = table.column(total.label)
         return table, [
-            i for i in indexes if labels[i] != total.total and not str(labels[i]).startswith(OF_WHICH)
+            index
+            for index in indexes
+            if labels[index] != total.total and not str(labels[index]).startswith(OF_WHICH)
         ]
 
 

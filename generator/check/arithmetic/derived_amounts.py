@@ -156,9 +156,8 @@ def _derive_account_rows(item: DisclosureItem, table: Table, opened: Mapping[Key
             sum_ + sign * amount for sum_, amount in zip(net_change, table.amounts(name), strict=True)
         ]
     derived = Amounts()
-    for row, (series, stated) in enumerate(
-        zip(table.keys(series_columns(item)), table.column(opening), strict=True)
-    ):
+    accounts = zip(table.keys(series_columns(item)), table.column(opening), strict=True)
+    for row, (series, stated) in enumerate(accounts):
         derived[opening, row] = opened.get(series)
         before = derived[opening, row] if stated is None else stated
         derived[closing, row] = None if before is None else before + net_change[row]

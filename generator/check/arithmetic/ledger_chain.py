@@ -67,7 +67,8 @@ class LedgerChain:
         if table.unknown_columns or not table.lines:
             findings = [finding for check in checks for finding in check(ledger, self)]
             is_lost = bool(unknown_series(ledger))
-            gap = self.gap if is_lost and not any(finding.is_error for finding in findings) else None
+            has_error = any(finding.is_error for finding in findings)
+            gap = self.gap if is_lost and not has_error else None
             if gap and gap != self._reported and not ledger.is_held_back:
                 self._reported = gap
                 findings.append(Finding.of("balance-gap", Place(ledger.path), period=gap.title))

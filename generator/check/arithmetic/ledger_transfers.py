@@ -206,22 +206,23 @@ def _halves_in(ledger: Resource) -> Iterator[tuple[Half, _Row]]:
     cells = zip(table.column(category), table.amounts(income), table.amounts(expense), strict=True)
     alike = _like_transfers(ledger)
     balances = table.values.get(table.schema.name_of("balance") or "")
-    for row, (stated, came, went) in enumerate(cells):
-        if came == went or (stated not in (default, *transfers) and row not in alike):
+    for row, (stated, money_in, money_out) in enumerate(cells):
+        if money_in == money_out or (stated not in (default, *transfers) and row not in alike):
             continue
         summary = table.texts[lead][row]
-        side = "income" if came > went else "expense"
+        side = "income" if money_in > money_out else "expense"
         has_category = stated in transfers
         proposed = proposed_category(summary, item.category_rules.suggested.get(side, {}), ())
         # Money that is invested or recovered is a transfer if the village publishes the deposit's book.
         is_unexplained = not proposed or item.category_rules.natures.get(proposed) is Nature.INVESTED
+        is_called = has_category or any(word in summary for word in _transfer_keywords(item, side))
         half = Half(
             day=table.column(day)[row],
             owner=owners[row],
             # Two files of one period are two accounts, even if neither file names its account.
             account=f"{ledger.slug}/{table.column(account)[row]}",
-            flow=came - went,
-            is_called=has_category or any(word in summary for word in _transfer_keywords(item, side)),
+            flow=money_in - money_out,
+            is_called=is_called,
             # Nobody reviews this pairing, so a bare 现金 or 银行 is too weak: it may say how a bill was paid.
             is_hinted=mentions_movement(summary),
             is_unexplained=is_unexplained,

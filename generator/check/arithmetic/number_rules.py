@@ -180,8 +180,10 @@ class Budget(Rule):
     unless_let: Columns = ()
 
     def _is_let(self, rows: CheckedRows, index: int) -> bool:
-        name, *others = [str(rows.table.values[column][index] or "") for column in self.unless_let] or [""]
-        is_let = said_to_let(name, method := join_clauses(others))
+        cells = [str(rows.table.values[column][index] or "") for column in self.unless_let]
+        name, *others = cells or [""]
+        method = join_clauses(others)
+        is_let = said_to_let(name, method)
         return hints_at_letting(name, method) if is_let is None else is_let
 
     def check(self, rows: CheckedRows) -> Iterator[Finding]:

@@ -53,19 +53,21 @@ class _EarlierBooks:
         openings = {account.series: account.opening for account in accounts if account.series in stating}
         for number in table.book_numbers:
             series = keys[number.row]
-            at = columns.index(number.column)
-            if self._is_in_doubt(series, at, number, openings.get(series)):
-                yield self._finding(ledger, series, at, number)
+            position = columns.index(number.column)
+            if self._is_in_doubt(series, position, number, openings.get(series)):
+                yield self._finding(ledger, series, position, number)
                 return
             self._digits[series, number.column] = number.digits
             # An opening balance identifies a book only for the first number under the book's name.
             openings.pop(series, None)
 
-    def _is_in_doubt(self, series: Series, at: int, number: BookNumber, opening: Decimal | None) -> bool:
+    def _is_in_doubt(
+        self, series: Series, position: int, number: BookNumber, opening: Decimal | None
+    ) -> bool:
         digits = self._digits.get((series, number.column))
         if digits is not None and _is_same_number(digits, number.digits):
             return False
-        others = self._namesakes(series, at, number)
+        others = self._namesakes(series, position, number)
         if any(_is_same_number(self._digits.get((other, number.column)), number.digits) for other in others):
             return True
         if digits is None and (not others or series not in self._closings):
@@ -73,13 +75,21 @@ class _EarlierBooks:
         balances = [self._closings[other] for other in others]
         return not opening or opening != self._closings.get(series) or opening in balances
 
-    def _namesakes(self, series: Series, at: int, number: BookNumber) -> list[Series]:
+    def _namesakes(self, series: Series, position: int, number: BookNumber) -> list[Series]:
         """Return the earlier books, other than ``series``, that a file has counted under the same name."""
-        others = (other for other in self._closings if _without(other, at) == _without(series, at))
-        return [other for other in others if other != series and str(other[at]).startswith(f"{number.stem}(")]
+        others = (
+            other for other in self._closings if _without(other, position) == _without(series, position)
+        )
+        return [
+            other
+            for other in others
+            if other != series and str(other[position]).startswith(f"{number.stem}(")
+        ]
 
-    def _finding(self, ledger: Resource, series: Series, at: int, number: BookNumber) -> Finding:
-        names = [book_name(str(book[at])) for book in (series, *self._namesakes(series, at, number))]
+    def _finding(self, ledger: Resource, series: Series, position: int, number: BookNumber) -> Finding:
+        names = [
+            book_name(str(book[position])) for book in (series, *self._namesakes(series, position, number))
+        ]
         return Finding.of(
             "book-numbered",
             Place(ledger.path, ledger.table.lines[number.row], number.column),
@@ -87,8 +97,8 @@ class _EarlierBooks:
         )
 
 
-def _without(series: Series, at: int) -> Series:
-    return series[:at] + series[at + 1 :]
+def _without(series: Series, position: int) -> Series:
+    return series[:position] + series[position + 1 :]
 
 
 def _is_same_number(digits: str | None, other: str) -> bool:

@@ -106,11 +106,12 @@ def _with_mapped_accounts(table: Table, item: DisclosureItem, lines: Sequence[Wo
 
 def _has_other_sides(table: Table, item: DisclosureItem, name: str) -> bool:
     """Return whether an income or expense row has a category that the schema does not list for that side."""
-    return any(
-        set(compress(table.texts.get(name, ()), table.values.get(table.schema.name_of(side) or "", ())))
-        - categories.keys()
-        for side, categories in item.category_rules.suggested.items()
-    )
+    for side, categories in item.category_rules.suggested.items():
+        amounts = table.values.get(table.schema.name_of(side) or "", ())
+        used_categories = set(compress(table.texts.get(name, ()), amounts))
+        if used_categories - categories.keys():
+            return True
+    return False
 
 
 def row_sides(table: Table) -> list[str]:
@@ -119,13 +120,16 @@ def row_sides(table: Table) -> list[str]:
         sides = dict(zip(kinds, ("", "income", "expense", ""), strict=True))
         columns = (table.column(table.schema.name_of(role) or "") for role in ("kind", "amount"))
         return [sides.get(kind, "") if amount else "" for kind, amount in zip(*columns, strict=True)]
-    income, expense = (
-        table.values.get(table.schema.name_of(role) or "", [None] * len(table))
-        for role in ("income", "expense")
-    )
-    return [
-        "income" if came else "expense" if went else "" for came, went in zip(income, expense, strict=True)
-    ]
+    blank = [None] * len(table)
+    incomes = table.values.get(table.schema.name_of("income") or "", blank)
+    expenses = table.values.get(table.schema.name_of("expense") or "", blank)
+    ledger_sides = [""] * len(table)
+    for row, (income, expense) in enumerate(zip(incomes, expenses, strict=True)):
+        if income:
+            ledger_sides[row] = "income"
+        elif expense:
+            ledger_sides[row] = "expense"
+    return ledger_sides
 
 
 def set_apart(item: DisclosureItem) -> set[str]:

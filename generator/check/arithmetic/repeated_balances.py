@@ -55,7 +55,8 @@ def rows_like_balances(resource: Resource, amounts: Amounts) -> Iterator[int]:
         # month's closing balance. So a roughly equal amount is suspect too.
         is_outdated = not row and 2 * abs(added - before) < before and not _reads_as_receipt(table, row)
         is_outdated = is_outdated and (_is_on_first_day(resource, row) or _is_worded_as_opening(table, row))
-        if (is_balance or is_outdated or (added and added == opening)) and not is_marked(table, row):
+        repeats_opening = added and added == opening
+        if (is_balance or is_outdated or repeats_opening) and not is_marked(table, row):
             yield row
 
 

@@ -27,9 +27,8 @@ def repeated_files(files: Sequence[Resource], shown: Container[Resource]) -> dic
     findings = {}
     by_owner: dict[str, list[_Filed]] = {}
     ledgers = [file for file in files if file.table.schema.book_fields and not file.is_held_back]
-    for ledger in sorted(
-        ledgers, key=lambda resource: (resource not in shown, _is_statement(resource), *_rank(resource))
-    ):
+    ledgers.sort(key=lambda resource: (resource not in shown, _is_statement(resource), *_rank(resource)))
+    for ledger in ledgers:
         books = list(_books(ledger))
         originals = (
             other

@@ -60,7 +60,8 @@ class Sums(Rule):
             if not table.schema.field_named(name).is_derived
         ]
         for index, stated in rows.filled(self.is_):
-            computed = sum((c[index] for c in added), ZERO) - sum((c[index] for c in subtracted), ZERO)
+            computed = sum((amounts[index] for amounts in added), ZERO)
+            computed -= sum((amounts[index] for amounts in subtracted), ZERO)
             if stated == computed or all(part[index] is None for part in term_columns):
                 continue
             terms = " ＋ ".join(_term(table, name, index) for name in self.of)

@@ -62,12 +62,8 @@ def _stray_totals(resource: Resource) -> Iterator[Finding]:
         yield from _stray_of_which_rows(resource)
     labels = _total_labels(table)
     last = len(table) - 1
-    if (
-        not has_stated_balances
-        and last not in labels
-        and _ends_with_sum(table)
-        and not is_marked(table, last)
-    ):
+    may_be_unlabelled = not has_stated_balances and last not in labels
+    if may_be_unlabelled and _ends_with_sum(table) and not is_marked(table, last):
         yield Finding.of("total-unlabelled", Place(resource.path, table.lines[-1]))
     if labels and any(field.is_numeric for field in table.schema.fields):
         yield from _labelled_totals(resource, labels, has_stated_balances=has_stated_balances)
@@ -79,10 +75,12 @@ def _labelled_totals(
     """Compare each row that is labelled as a total with the rows above it, those below it, and all rows."""
     table = resource.table
     row_names = table.texts.get(table.schema.name_of("lead") or "", [""] * len(table))
-    entries = [i for i in range(len(table)) if i not in labels and not row_names[i].startswith(OF_WHICH)]
+    entries = [
+        row for row in range(len(table)) if row not in labels and not row_names[row].startswith(OF_WHICH)
+    ]
     bounds = [-1, *sorted(labels), len(table)]
     sections = [
-        [i for i in range(start + 1, end) if not row_names[i].startswith(OF_WHICH)]
+        [row for row in range(start + 1, end) if not row_names[row].startswith(OF_WHICH)]
         for start, end in pairwise(bounds)
     ]
     for number, index in enumerate(bounds[1:-1]):
@@ -104,7 +102,9 @@ def entry_rows(item: DisclosureItem, table: Table) -> Sequence[int]:
     labels = table.texts.get(label or table.schema.name_of("lead") or "", ())
     if not word and OF_WHICH not in "".join(labels):
         return range(len(table))
-    skipped = {row for row, text in enumerate(labels) if text.startswith(OF_WHICH) or (word and text == word)}
+    skipped = {row for row, text in enumerate(labels) if text.startswith(OF_WHICH)}
+    if word:
+        skipped |= {row for row, text in enumerate(labels) if text == word}
     return [row for row in range(len(table)) if row not in skipped] if skipped else range(len(table))
 
 
@@ -118,12 +118,10 @@ def _stray_of_which_rows(resource: Resource) -> Iterator[Finding]:
         if field.is_numeric and field.role != "number":
             break
         texts = table.texts.get(field.name, ())
-        for row, text in enumerate(texts if OF_WHICH in "".join(texts) else ()):
-            if (
-                row
-                and text.lstrip("(（").startswith(OF_WHICH)
-                and any(table.column(name)[row] for name in money)
-            ):
+        if OF_WHICH not in "".join(texts):
+            continue
+        for row, text in enumerate(texts[1:], 1):
+            if text.lstrip("(（").startswith(OF_WHICH) and any(table.column(name)[row] for name in money):
                 yield Finding.of("of-which-stray", Place(resource.path, table.lines[row], field.name))
 
 
@@ -178,6 +176,10 @@ def _is_sum(table: Table, index: int, rows: Sequence[int], *, is_bare: bool) -> 
         return False
     # A rate is not summed, and a computed balance says nothing about the row.
     skipped = ("standard", "balance") if table.is_completed else ("standard",)
-    columns = [table.column(f.name) for f in table.schema.fields if f.is_numeric and f.role not in skipped]
-    matches = [cells[index] == sum(cells[row] or 0 for row in rows) for cells in columns if cells[index]]
+    fields = (field for field in table.schema.fields if field.is_numeric and field.role not in skipped)
+    matches = []
+    for field in fields:
+        cells = table.column(field.name)
+        if cells[index]:
+            matches.append(cells[index] == sum(cells[row] or 0 for row in rows))
     return any(matches) and (is_bare or all(matches))

@@ -29,25 +29,22 @@ _MAX_DAYS_APART = 10
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Half:
-    """A ledger entry that may be one half of a transfer.
-
-    - ``owner`` is the accounting entity. Only halves with the same owner are paired.
-    - ``flow`` is the entry's money in minus its money out.
-    - ``is_called`` means that the entry's category, or a keyword of the schema, calls it a transfer.
-    - ``is_hinted`` means that its summary has weaker evidence, which counts only if both halves have it.
-    - ``is_unexplained`` means that nothing suggests another category for the entry.
-    - ``kind`` is the kind of the entry's account.
-    - ``empties_account`` means that the ledger states a balance of zero after the entry.
-    """
+    """A ledger entry that may be one half of a transfer."""
 
     day: date | None
+    # The accounting entity. Only halves with the same owner are paired.
     owner: Hashable
     account: str
+    # The entry's money in, minus its money out.
     flow: Decimal
+    # Whether the entry's category, or a keyword of the schema, calls it a transfer.
     is_called: bool
+    # Whether its summary has weaker evidence, which counts only if both halves have it.
     is_hinted: bool
+    # Whether nothing suggests another category for the entry.
     is_unexplained: bool
     kind: AccountKind
+    # Whether the ledger states a balance of zero after the entry.
     empties_account: bool
 
     @property
@@ -62,16 +59,15 @@ class Half:
 
 
 class Pairing(NamedTuple):
-    """The result of ``pair_transfers``.
+    """The result of ``pair_transfers``."""
 
-    ``paired`` are the halves of proved transfers. Each of ``doubts`` is an entry, followed by the entries of
-    another account that mirror it. Each of ``with_interest`` is a receipt, followed by the slightly smaller
-    withdrawals that it may come from. ``lone`` entries are called transfers, but nothing cancels them out.
-    """
-
+    # The halves of proved transfers.
     paired: list[Half]
+    # Each is an entry, followed by the entries of another account that mirror it.
     doubts: list[tuple[Half, ...]]
+    # Each is a receipt, followed by the slightly smaller withdrawals that it may come from.
     with_interest: list[tuple[Half, ...]]
+    # The entries that are called transfers, but that nothing cancels out.
     lone: list[Half]
 
 

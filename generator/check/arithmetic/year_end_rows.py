@@ -14,9 +14,9 @@ from generator.read.formats.cells.year_end_names import THIS_YEAR, listed_name
 
 def rows_without_money(ledger: Resource, _ledgers: Sequence[Resource]) -> Iterator[Finding]:
     """Yield one error for each row whose description or account shows that no money moved."""
-    yield from {
-        finding.place.line: finding for finding in (*_by_account(ledger), *_by_description(ledger))
-    }.values()
+    findings = (*_by_account(ledger), *_by_description(ledger))
+    by_line = {finding.place.line: finding for finding in findings}
+    yield from by_line.values()
 
 
 def _by_account(ledger: Resource) -> Iterator[Finding]:

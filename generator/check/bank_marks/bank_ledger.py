@@ -81,7 +81,10 @@ def _entered(row: Row, spell: Callable[[Row, Field, str], str]) -> Iterator[str]
     for column in schema.fields:
         if not column.is_derived and column.role != ROLE and column.name not in schema.primary_key:
             number = row.number(column.name)
-            if text := row.text(column.name) if number is None else f"{number:.2f}" if number else "":
+            if number == 0:
+                continue
+            text = row.text(column.name) if number is None else f"{number:.2f}"
+            if text:
                 yield f"{column.name}={spell(row, column, text)}"
 
 
@@ -97,12 +100,12 @@ def undivided_months(books: Books) -> frozenset[Period]:
 
 def bank_months(books: Books) -> frozenset[Period]:
     """Return the months for which the balance of every current account is known."""
-    unknown = {
-        month
-        for file in books.ledger.files.values()
-        if any(book.closing is None and book.book.account.kind is AccountKind.BANK for book in file.books)
-        for month in _months_of(file)
-    }
+    unknown: set[Period] = set()
+    for file in books.ledger.files.values():
+        if any(
+            totals.closing is None and totals.book.account.kind is AccountKind.BANK for totals in file.books
+        ):
+            unknown.update(_months_of(file))
     return books.months - unknown
 
 
@@ -126,13 +129,11 @@ def bank_ledger(books: Books) -> dict[str, dict[Period, LedgerMonth]]:
             _add(by_entity.setdefault(key, {}), period, month)
         before = months
     divided = bank_months(books) - books.once(undivided_months)
-    return {
-        key: {
-            period: entity_months.get(period) or LedgerMonth()
-            for period in sorted(divided.union(entity_months))
-        }
-        for key, entity_months in by_entity.items()
-    }
+    completed = {}
+    for key, entity_months in by_entity.items():
+        periods = sorted(divided.union(entity_months))
+        completed[key] = {period: entity_months.get(period) or LedgerMonth() for period in periods}
+    return completed
 
 
 def book_title(name: str) -> str:
@@ -159,9 +160,8 @@ def _are_marked_together(accounts: Sequence[LedgerMonth], mark: Mark | None) -> 
     if mark is None or len(accounts) < 2:
         return False
     opening = sum((account.opening for account in accounts), ZERO)
-    return LedgerMonth(opening, [line for account in accounts for line in account.lines]).has_digest(
-        mark.digest
-    )
+    lines = [line for account in accounts for line in account.lines]
+    return LedgerMonth(opening, lines).has_digest(mark.digest)
 
 
 def _renamed(before: Mapping[str, LedgerMonth], now: Mapping[str, LedgerMonth]) -> Iterator[tuple[str, str]]:
@@ -226,10 +226,10 @@ def _name_of(file: LedgerFile, book: Book) -> str:
     account = book.account
     if not account.name:
         return owner
-    if account.kind is not AccountKind.UNKNOWN and account.name in fields["account"].constraints.get(
-        "enum", ()
-    ):
-        return owner
+    if account.kind is not AccountKind.UNKNOWN:
+        standard_names = fields["account"].constraints.get("enum", ())
+        if account.name in standard_names:
+            return owner
     return f"{owner} {account.name}".strip()
 
 

@@ -95,27 +95,26 @@ _WORDS = (
 
 @dataclass(slots=True, eq=False)
 class MoneyLine:
-    """One transaction in the ledger or in a bank statement. A negative ``amount`` is money paid out.
-
-    ``text`` and ``party`` may contain personal names. ``outsider`` is the party, unless that is a body of the
-    village, a bank or a finance office. A transaction with ``parts`` represents their sum.
-
-    A ledger transaction has a ``row``, and the ``sellers`` on its invoices. A bank transaction has the number
-    of its ``account`` and its ``line`` in the stored statement; ``more`` holds the text of unrecognised
-    columns, separated by ｜.
-    """
+    """One transaction in the ledger or in a bank statement. A negative ``amount`` is money paid out."""
 
     day: date
     amount: Decimal
+    # The description and the other party. Both may contain personal names.
     text: str = ""
     party: str = ""
     kind: LineKind = LineKind.PLAIN
+    # The row of a ledger transaction.
     row: Row | None = None
+    # The number of a bank transaction's account, and its line in the stored statement.
     account: int = 0
     line: int = 0
+    # The transactions that this one is the sum of, if any.
     parts: tuple[MoneyLine, ...] = ()
+    # The party, unless that is a body of the village, a bank or a finance office.
     outsider: str = ""
+    # The text of a bank transaction's unrecognised columns, separated by ｜.
     more: str = ""
+    # The sellers on a ledger transaction's invoices.
     sellers: tuple[str, ...] = ()
 
     def cell(self, role: str) -> str:
@@ -204,8 +203,8 @@ def size_of(match: Sequence[MoneyLine]) -> Decimal:
 
     Money that left and came back thus counts once. If the group has bank transactions, only those count.
     """
-    bank = [x for x in match if not x.row] or list(match)
-    return max(abs(total([x for x in bank if x.amount * sign > 0])) for sign in (1, -1))
+    bank = [line for line in match if not line.row] or list(match)
+    return max(abs(total([line for line in bank if line.amount * sign > 0])) for sign in (1, -1))
 
 
 def surplus(lines: Iterable[MoneyLine]) -> Decimal:

@@ -73,11 +73,11 @@ def reconciled_pages(books: Books) -> dict[str, Reconciled]:
             for month in map(months.get, periods)
             if month and resource.path in month.paths
         }
-        if marked := tuple(e for e in entities if all((period.text, e) in marks for period in periods)):
-            page_marks = [marks[period.text, entity] for period in periods for entity in marked]
-            pages[resource.path] = Reconciled(
-                max(mark.day for mark in page_marks),
-                tuple(entities[entity] for entity in marked) if len(marked) < len(entities) else (),
-                sum(mark.explained or 0 for mark in page_marks),
-            )
+        marked = [entity for entity in entities if all((period.text, entity) in marks for period in periods)]
+        if not marked:
+            continue
+        page_marks = [marks[period.text, entity] for period in periods for entity in marked]
+        names = tuple(entities[entity] for entity in marked) if len(marked) < len(entities) else ()
+        explained = sum(mark.explained or 0 for mark in page_marks)
+        pages[resource.path] = Reconciled(max(mark.day for mark in page_marks), names, explained)
     return pages

@@ -28,18 +28,17 @@ _MONTH = timedelta(31)
 
 @dataclass(slots=True, eq=False)
 class BookedSum:
-    """An amount ``stated`` in a table, the ledger entries allocated to it, and the rest that is ``missing``.
-
-    An entry is ``linked`` by the clerk, ``guessed`` from its description or amount, or ``pooled`` if only its
-    category and date fit. ``surplus`` is linked or guessed money in the same period that exceeds what the
-    table's rows state.
-    """
+    """An amount ``stated`` in a table, the entries allocated to it, and the rest that is ``missing``."""
 
     stated: TableSum
     missing: Decimal
+    # The entries that the clerk linked.
     linked: Shares = field(default_factory=dict)
+    # The entries whose description or amount fits.
     guessed: Shares = field(default_factory=dict)
+    # The entries of which only the category and the date fit.
     pooled: Shares = field(default_factory=dict)
+    # Linked or guessed money in the same period that exceeds what the table's rows state.
     surplus: Shares = field(default_factory=dict)
 
     @property
@@ -73,9 +72,8 @@ class BookedSum:
         days = [entry.day for entry in (*self.entries, *self.pooled) if entry.amount == self.missing]
         if not days:
             return False
-        due = max(days) + timedelta(
-            int(365 * self.missing / max(row.number("年租金") or 0, self.stated.amount))
-        )
+        yearly_rent = max(row.number("年租金") or 0, self.stated.amount)
+        due = max(days) + timedelta(int(365 * self.missing / yearly_rent))
         return books.last_day - _MONTH <= due <= drawn_up(books, row) + _MONTH
 
 
@@ -117,22 +115,23 @@ class _Sharing:
             for table_sum in READERS[item](books)
         ]
         of_thing = self._links.entries_of if guesses else books.once(_stated_entries).__getitem__
-        self._own: dict[BookedSum, list[LedgerEntry]] = {}
+        self._candidates: dict[BookedSum, list[LedgerEntry]] = {}
         for booked in self.sums:
             entries = dict.fromkeys(entry for thing in booked.stated.things for entry in of_thing(thing))
             counted = [entry for entry in entries if self._counts(booked.stated.kind, entry)]
-            counted = [e for e in counted if e.day >= booked.stated.start] + [
-                e for e in counted if e.day < booked.stated.start
-            ]
+            earlier = [entry for entry in counted if entry.day < booked.stated.start]
+            counted = [entry for entry in counted if entry.day >= booked.stated.start] + earlier
             # First the entries that are linked to this row alone, then those with several links, then
             # guesses. Within each group, entries dated before the row's period come last.
-            self._own[booked] = sorted(counted, key=lambda e: len(self._links[e].stated_things) or inf)
+            self._candidates[booked] = sorted(
+                counted, key=lambda entry: len(self._links[entry].stated_things) or inf
+            )
         for fits in (self._is_all_of, self._is_in_time, self._is_near):
             for booked in self._short:
-                for entry in (entry for entry in self._own[booked] if fits(booked.stated, entry)):
-                    self._take(
-                        booked, [entry], booked.linked if self._links[entry].stated_things else booked.guessed
-                    )
+                for entry in self._candidates[booked]:
+                    if fits(booked.stated, entry):
+                        shares = booked.linked if self._links[entry].stated_things else booked.guessed
+                        self._take(booked, [entry], shares)
         if not guesses:
             self._leave_surplus()
 
@@ -140,13 +139,13 @@ class _Sharing:
         """Allocate unlinked entries to the amounts that are not yet covered, and return all amounts."""
         for booked_sum in self._short:
             same = self._books.once(_by_amount).get(booked_sum.missing, ())
-            free = (e for e in same if e not in self._used and self._is_free(booked_sum.stated, e))
-            fitting = (e for e in free if self._fits(booked_sum.stated.kind, e) or e.category in UNSPECIFIED)
-            self._take(
-                booked_sum,
-                sorted(fitting, key=lambda e: not self._is_in_time(booked_sum.stated, e)),
-                booked_sum.guessed,
-            )
+            stated = booked_sum.stated
+            free = (entry for entry in same if entry not in self._used and self._is_free(stated, entry))
+            fitting = [
+                entry for entry in free if self._fits(stated.kind, entry) or entry.category in UNSPECIFIED
+            ]
+            fitting.sort(key=lambda entry: not self._is_in_time(stated, entry))
+            self._take(booked_sum, fitting, booked_sum.guessed)
         for kind in dict.fromkeys(booked_sum.stated.kind for booked_sum in self._short):
             self._draw_on_pool(kind)
         self._leave_surplus()
@@ -154,7 +153,11 @@ class _Sharing:
 
     def _draw_on_pool(self, kind: BookingKind) -> None:
         side = self._books.ledger.incomes if kind.is_income else self._books.ledger.payments
-        pool = [e for e in side if self._fits(kind, e) and self._left(e) > 0 and e not in self._running_costs]
+        pool = [
+            entry
+            for entry in side
+            if self._fits(kind, entry) and self._left(entry) > 0 and entry not in self._running_costs
+        ]
         short = [booked_sum for booked_sum in self._short if booked_sum.stated.kind == kind]
         # A row whose shortfall equals the whole table's is probably the unpaid one, so allocate to it last.
         lacking = sum(booked_sum.missing for booked_sum in short) - sum(map(self._left, pool))
@@ -170,10 +173,10 @@ class _Sharing:
         for fits in (self._is_in_time,) if kind is RENT else (self._is_in_time, self._is_near):
             for booked_sum in (booked_sum for booked_sum in short if booked_sum.missing):
                 pool = [entry for entry in pool if self._left(entry)]
-                free = (e for e in pool if fits(booked_sum.stated, e) and self._is_free(booked_sum.stated, e))
-                self._take(
-                    booked_sum, sorted(free, key=partial(self._remoteness, booked_sum)), booked_sum.pooled
-                )
+                stated = booked_sum.stated
+                free = [entry for entry in pool if fits(stated, entry) and self._is_free(stated, entry)]
+                free.sort(key=partial(self._remoteness, booked_sum))
+                self._take(booked_sum, free, booked_sum.pooled)
 
     def _remoteness(self, booked_sum: BookedSum, entry: LedgerEntry) -> tuple[bool, bool, bool, Decimal]:
         """Return a sort key that puts the likeliest entries for an amount first, so the clerk sees those."""
@@ -188,17 +191,15 @@ class _Sharing:
         """
         if self._item != "special_funds":
             return set()
-        ours = {(booked_sum.stated.end, booked_sum.stated.amount) for booked_sum in self.sums}
-        theirs = booked_sums(self._books, "operating_funds")
+        special_funds = {(booked_sum.stated.end, booked_sum.stated.amount) for booked_sum in self.sums}
+        operating_funds = booked_sums(self._books, "operating_funds")
         totals = defaultdict[object, Decimal](Decimal)
         taken: defaultdict[LedgerEntry, Decimal] = defaultdict(Decimal)
-        for other_sum in theirs:
+        for other_sum in operating_funds:
             totals[other_sum.stated.end] += other_sum.stated.amount
-        for other_sum in theirs:
-            if ours.isdisjoint(
-                (other_sum.stated.end, amount)
-                for amount in (other_sum.stated.amount, totals[other_sum.stated.end])
-            ):
+        for other_sum in operating_funds:
+            end = other_sum.stated.end
+            if special_funds.isdisjoint([(end, other_sum.stated.amount), (end, totals[end])]):
                 for entry, share in (other_sum.guessed | other_sum.pooled).items():
                     taken[entry] += share
         return {entry for entry, share in taken.items() if share == entry.amount}
@@ -221,7 +222,7 @@ class _Sharing:
 
     def _leave_surplus(self) -> None:
         for booked_sum in self.sums:
-            for entry in self._own[booked_sum]:
+            for entry in self._candidates[booked_sum]:
                 if (
                     self._left(entry)
                     and self._is_in_time(booked_sum.stated, entry)
@@ -272,8 +273,10 @@ class _Sharing:
         things = link.stated_things if self._is_in_time(stated, entry) else link.things
         # The table of debts lists money that other tables list too, so an entry that is linked to a debt
         # remains available to them.
-        others = (thing.item for thing in things if thing.has_side(entry))
-        return not any(item == self._item or not (stated.kind.repeats or item == "debts") for item in others)
+        others = [thing.item for thing in things if thing.has_side(entry)]
+        if self._item in others:
+            return False
+        return stated.kind.repeats or all(item == "debts" for item in others)
 
     def _is_all_of(self, stated: TableSum, entry: LedgerEntry) -> bool:
         """Return whether an entry in the right period pays the whole stated amount, or is a refund.

@@ -69,7 +69,9 @@ class Link:
     def category(self) -> str:
         """Return the entry's category, or a guess from its description if it is empty or "other"."""
         entry = self._entry
-        return (entry.category in UNSPECIFIED and _suggested_category(entry)) or entry.category
+        if entry.category in UNSPECIFIED:
+            return _suggested_category(entry) or entry.category
+        return entry.category
 
     @cached_property
     def nature(self) -> Nature | None:
@@ -111,17 +113,19 @@ class Link:
             share = float(entry.day.year == thing.row.resource.period.end.year + 1) or _NAMED
         has_name = share >= _NAMED
         party = wording.party_of(thing.party)
-        has_party = len(party) > 1 and (
-            party in entry.summary or bool(payee and same_party(thing.party, payee))
-        )
+        has_party = False
+        if len(party) > 1:
+            has_party = party in entry.summary or bool(payee and same_party(thing.party, payee))
         has_amount = abs(entry.amount) in thing.sums
         score = 3 * share * has_name + 2 * has_party + has_amount
         if not score or wording.are_apart(thing.name, entry.summary):
             return 0
         # If the description suggests another category, such as a loan's interest, the entry matches only if
         # the amount agrees, and the name or the party does too.
-        is_usual = thing.is_booked_as(entry, self.nature or self.category)
-        return score if is_usual or (has_amount and (has_name or has_party)) else 0
+        if thing.is_booked_as(entry, self.nature or self.category):
+            return score
+        is_confirmed = has_amount and (has_name or has_party)
+        return score if is_confirmed else 0
 
     @cached_property
     def named_meeting(self) -> str:
@@ -193,13 +197,15 @@ class Links:
     def pool(self, thing: CitedThing) -> Sequence[LedgerEntry]:
         """Return the entries that no table accounts for, and whose category fits the item of ``thing``."""
         if thing.item not in self._pools:
-            links = ((entry, self[entry]) for entry in self._books.ledger.net_entries if entry.amount)
-            self._pools[thing.item] = [
-                entry
-                for entry, link in links
-                if thing.is_booked_as(entry, link.nature or link.category)
-                and not any(cited_thing.has_side(entry) for cited_thing in link.things)
-            ]
+            pool = []
+            for entry in self._books.ledger.net_entries:
+                if not entry.amount:
+                    continue
+                link = self[entry]
+                is_fitting = thing.is_booked_as(entry, link.nature or link.category)
+                if is_fitting and not any(linked.has_side(entry) for linked in link.things):
+                    pool.append(entry)
+            self._pools[thing.item] = pool
         return self._pools[thing.item]
 
     def candidates(self, entry: LedgerEntry) -> Sequence[CitedThing]:
@@ -220,7 +226,10 @@ def matter_of(entry: LedgerEntry) -> str:
 
 def same_matter(first: LedgerEntry, second: LedgerEntry) -> bool:
     """Return whether two entries have mostly the same topic, and do not name different places."""
-    shares = (wording.share_named(matter_of(a), b.summary) for a, b in ((first, second), (second, first)))
+    shares = (
+        wording.share_named(matter_of(entry), other.summary)
+        for entry, other in ((first, second), (second, first))
+    )
     return any(share >= _NAMED for share in shares) and not wording.are_apart(first.summary, second.summary)
 
 

@@ -247,14 +247,14 @@ def shortfalls(vote: Row) -> list[Finding]:
     rows = [(vote.table, vote.index)]
     if not vote.part and (votes := vote.resource.parts.get("表决")):
         rows.append((votes, len(votes) - 1))
-    return [
-        finding
-        for finding in vote.resource.findings
-        if finding.code in SHORT_VOTES
-        and any(
-            finding.place.line == table.line_of(index, finding.place.column or "") for table, index in rows
-        )
-    ]
+    warnings = []
+    for finding in vote.resource.findings:
+        if finding.code not in SHORT_VOTES:
+            continue
+        column = finding.place.column or ""
+        if any(finding.place.line == table.line_of(index, column) for table, index in rows):
+            warnings.append(finding)
+    return warnings
 
 
 def lacks_majority(vote: Row) -> bool:

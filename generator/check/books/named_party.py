@@ -116,17 +116,18 @@ def payees_named(payee: str) -> tuple[str, ...]:
     孙六等12户 ("Sun Liu and others, 12 households") gives 孙六, and 保洁员 ("cleaner") gives nothing.
     """
     names = _BETWEEN_NAMES.split(plain(payee))
-    return tuple(x for x in names if x and (is_firm(x) or not _is_no_name(party_of(x))))
+    return tuple(name for name in filter(None, names) if is_firm(name) or not _is_no_name(party_of(name)))
 
 
 @lru_cache(maxsize=8_192)
 def persons_named(cell: str) -> tuple[str, ...]:
     """Return the possible personal names in a cell, without firms, job titles and words for groups."""
     words = _AROUND_PERSON.split(f"{plain(cell)},{cell}")
-    short = (x for x in words if 1 < len(x) <= _LONGEST_BARE_NAME + 1 and not _is_no_name(x))
-    longer = " ".join(x for x in words if len(x) > _LONGEST_BARE_NAME and not has_legal_form(x))
+    short = [word for word in words if 1 < len(word) <= _LONGEST_BARE_NAME + 1 and not _is_no_name(word)]
+    longer = " ".join(word for word in words if len(word) > _LONGEST_BARE_NAME and not has_legal_form(word))
     within = re.findall(rf"(?=([{SURNAMES}]\w\w))", longer)
-    return tuple(x for x in (*short, *within) if not x[2:].endswith(_TRADE_ENDINGS) and _may_be_person(x))
+    names = (*short, *within)
+    return tuple(name for name in names if not name[2:].endswith(_TRADE_ENDINGS) and _may_be_person(name))
 
 
 def _is_no_name(word: str) -> bool:
@@ -161,18 +162,20 @@ def _may_be_one_office(named: str, name: str) -> bool:
 
 def _bodies_differ(named: str, name: str) -> bool:
     """Return whether two names clearly differ once their places and legal forms are removed."""
-    ours = _parts(named).body
-    theirs = _parts(name).body
+    named_body = _parts(named).body
+    other_body = _parts(name).body
     # One name inside the other suggests the same party. But if only two characters remain of a firm's name,
     # they may be just its town.
-    if ours in theirs or (theirs in ours and (len(theirs) > 2 or not is_firm(name))):
+    if named_body in other_body:
         return False
-    if _TRADE.fullmatch(ours) and not _parts(named).places:
+    if other_body in named_body and (len(other_body) > 2 or not is_firm(name)):
+        return False
+    if _TRADE.fullmatch(named_body) and not _parts(named).places:
         return "公司" in named and not is_firm(name)
     if not is_firm(name):
         return True
-    shared = sum(block.size for block in SequenceMatcher(None, ours, theirs).get_matching_blocks())
-    return 2 * shared <= len(ours)
+    shared = sum(block.size for block in SequenceMatcher(None, named_body, other_body).get_matching_blocks())
+    return 2 * shared <= len(named_body)
 
 
 class _Name(NamedTuple):
@@ -196,7 +199,10 @@ def _parts(name: str) -> _Name:
     while place := _PLACE.match(body):
         places.append(place[0])
         body = body[place.end() :]
-    return _Name(tuple(places), body[1:] if form and body[2:] and body[0] in "县镇乡" else body, form)
+    if form and len(body) > 2 and body[0] in "县镇乡":
+        # A bare "county" or "town" is not a part of the distinctive name.
+        body = body[1:]
+    return _Name(tuple(places), body, form)
 
 
 @lru_cache(maxsize=8_192)

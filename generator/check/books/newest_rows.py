@@ -55,7 +55,9 @@ def rows_by_thing(books: Books, item: str) -> Sequence[Sequence[Row]]:
 
 def current_rows(books: Books, item: str) -> Sequence[Row]:
     """Return the rows of the item's latest period. If that is held back, do not use an older table."""
-    last = max((r.period.end for r in (*books.resources(item), *books.unusable(item))), default=None)
+    last = max(
+        (resource.period.end for resource in (*books.resources(item), *books.unusable(item))), default=None
+    )
     return [row for row in books.rows(item) if row.resource.period.end == last]
 
 
@@ -96,7 +98,9 @@ def _same_party(*rows: Row) -> bool | None:
 def _same_start(*rows: Row) -> bool | None:
     # If either row's progress is 未开工 ("not started"), its start date is only a plan and may change. The
     # result is then None (unknown), as it is when a date is missing.
-    days = [None if row.text("进度") == "未开工" else row.day("开始日") or row.day("开工日") for row in rows]
+    if any(row.text("进度") == "未开工" for row in rows):
+        return None
+    days = [row.day("开始日") or row.day("开工日") for row in rows]
     return days[0] == days[1] if all(days) else None
 
 
@@ -112,11 +116,12 @@ def _proofs_needed(*names: str) -> int | None:
     short, long = sorted(bare, key=len)
     if short == long:
         return 0
-    ours = _NUMBER.findall(short)
-    theirs = _NUMBER.findall(long)
-    if ours and theirs and ours != theirs:
+    short_numbers = _NUMBER.findall(short)
+    long_numbers = _NUMBER.findall(long)
+    if short_numbers and long_numbers and short_numbers != long_numbers:
         return None
     if short in long:
-        return 1 if ours == theirs else 2
+        return 1 if short_numbers == long_numbers else 2
     short, long = sorted((_COMMON_WORDS.sub("", name) for name in (short, long)), key=len)
-    return 2 if short in long or any(left + right in long for left, right in pairwise(short)) else None
+    shares_word = short in long or any(left + right in long for left, right in pairwise(short))
+    return 2 if shares_word else None

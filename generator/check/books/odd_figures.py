@@ -36,7 +36,9 @@ def overdrawn_books(books: Books) -> Iterator[Finding]:
                 overdrawn.discard(book)
             elif book not in overdrawn:
                 overdrawn.add(book)
-                covered = [at for at, row in enumerate(rows, 1) if (amounts.balance[row] or 0) >= 0]
+                covered = [
+                    position for position, row in enumerate(rows, 1) if (amounts.balance[row] or 0) >= 0
+                ]
                 place = Place(resource.path, resource.table.lines[rows[max(covered, default=0)]])
                 name = series_prefix(series, schema, schema.rows.accounts or ())
                 yield Finding.of("balance-negative", place, series=name, closing=money(closing))

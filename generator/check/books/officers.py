@@ -79,21 +79,27 @@ def officers_named(books: Books, text: str, day: date | None) -> list[Officer]:
     """
     spaced = simplified(text if text.isalpha() else unicodedata.normalize("NFKC", without_unseen(text)))
     joined = "".join(spaced.split())
-    names = [
-        name
-        for name in books.once(_names)
-        if name in joined and (len(name) > 2 or _stands_alone(name, spaced) or _stands_alone(name, joined))
-    ]
+    names = []
+    for name in books.once(_names):
+        if name not in joined:
+            continue
+        if len(name) > 2 or _stands_alone(name, spaced) or _stands_alone(name, joined):
+            names.append(name)
     officers = [officer for officer in officers_of(books) if officer.name in names] if names else []
-    if not officers and (titles := _TITLE.findall(joined)):
-        officers = [
-            officer
-            for title in dict.fromkeys(titles)
-            for officer in _holders_of(books, title)
-            if _stands_alone(officer.name[0] + title, joined)
-            or (f"副{title}" in officer.post and _stands_alone(f"{officer.name[0]}副{title}", joined))
-        ]
+    if not officers:
+        for title in dict.fromkeys(_TITLE.findall(joined)):
+            officers += [
+                holder for holder in _holders_of(books, title) if _is_addressed(holder, title, joined)
+            ]
     return [officer for officer in officers if day is None or officer.serves(day)]
+
+
+def _is_addressed(officer: Officer, title: str, text: str) -> bool:
+    """Return whether ``text`` has an officer's surname with ``title``, or with "deputy" and that title."""
+    surname = officer.name[0]
+    if _stands_alone(surname + title, text):
+        return True
+    return f"副{title}" in officer.post and _stands_alone(f"{surname}副{title}", text)
 
 
 def may_be_in_office(books: Books, text: str, day: date) -> bool:
@@ -160,10 +166,11 @@ def _names(books: Books) -> set[str]:
 
 
 def _stands_alone(name: str, text: str) -> bool:
-    return any(
-        (left[-1:] in _BEFORE or not left[-1].isalpha()) and _AFTER.match(right)
-        for left, right in pairwise(text.split(name))
-    )
+    for left, right in pairwise(text.split(name)):
+        may_start = left[-1:] in _BEFORE or not left[-1].isalpha()
+        if may_start and _AFTER.match(right):
+            return True
+    return False
 
 
 def _officers(books: Books) -> list[Officer]:
@@ -171,21 +178,22 @@ def _officers(books: Books) -> list[Officer]:
     officers = [*_listed(books, ROSTER, "名单"), *_listed(books, SUPERVISORS, "成员"), *elected]
     for head in _committee_elections(books):
         winners = [officer for officer in elected if officer.row.resource is head.resource]
-        officers = (
-            [_succeeded(books, o, winners, head.text("类型") == "换届") for o in officers]
-            if winners
-            else officers
-        )
+        if winners:
+            is_general = head.text("类型") == "换届"
+            officers = [_succeeded(books, officer, winners, is_general) for officer in officers]
     recalls = [row for row in books.rows(ELECTION, "罢免") if row.text("结果") == "罢免通过"]
     for recall in recalls:
         name = _name(recall)
         day = recall.day("投票日") or recall.resource.period.end
-        officers = [
-            o._replace(end=day) if o.name == name and o.body.endswith("民委员会") and o.serves(day) else o
-            for o in officers
-        ]
+        for index, officer in enumerate(officers):
+            if officer.name == name and officer.body.endswith("民委员会") and officer.serves(day):
+                officers[index] = officer._replace(end=day)
     # Drop masked names, such as 王某某 or 王* (a surname and a placeholder): they match too many people.
-    return [o for o in officers if len(o.name) > 1 and o.name[-1] != "某" and set(o.name).isdisjoint("*×")]
+    return [
+        person
+        for person in officers
+        if len(person.name) > 1 and person.name[-1] != "某" and set(person.name).isdisjoint("*×")
+    ]
 
 
 def _committee_elections(books: Books) -> list[Row]:
@@ -200,7 +208,8 @@ def _succeeded(books: Books, officer: Officer, winners: Sequence[Officer], is_ge
     """
     day = winners[0].start
     is_head = officer.post in _HEAD and any(winner.post in _HEAD for winner in winners)
-    is_seat = is_head or (is_general and ("主任" in officer.post or "委员" in officer.post))
+    is_member = "主任" in officer.post or "委员" in officer.post
+    is_seat = is_head or (is_general and is_member)
     if not (is_seat and officer.body.endswith("民委员会") and officer.start < day <= officer.end):
         return officer
     # A roster that was published after the election already reflects its result.

@@ -32,12 +32,9 @@ def unnamed_departures(books: Books) -> Iterator[Finding]:
     current = team_after(votes).votes
     for index, vote in enumerate(votes[1:], 1):
         key = vote.resource.item.schema.name_of("member")
-        if (
-            key is None
-            or vote.is_runoff
-            or not vote.winners
-            or not any(vote is election for election in current)
-        ):
+        if key is None or vote.is_runoff or not vote.winners:
+            continue
+        if not any(vote is election for election in current):
             continue
         if (unsettled & _doubtful(votes[: index + 1])) - _doubtful(votes[:index]):
             yield Finding.of(

@@ -36,7 +36,9 @@ def is_own_body(name: str, village: str) -> bool:
     """
     parts = _parts(name)
     others = [part for part in parts if not _BODY.fullmatch(_after_village(part, village))]
-    return len(others) < len(parts) and all(
+    if len(others) == len(parts):
+        return False
+    return all(
         _BODY.fullmatch(part) or part.endswith(_ASIDES) or part == "章" or is_go_between(part)
         for part in others
     )

@@ -33,14 +33,16 @@ def ledger_reminders(books: Books) -> Iterator[Finding]:
     One warning points at the table's row and one at the last linked entry, so the clerk sees the difference
     whichever table is submitted. Guessed links can suppress a warning, but never cause one.
     """
-    for item in filter(books.resources, _ITEMS if books.resources(LEDGER) else ()):
-        for at, booked_sum in enumerate(linked_sums(books, item)):
+    if not books.resources(LEDGER):
+        return
+    for item in filter(books.resources, _ITEMS):
+        for index, booked_sum in enumerate(linked_sums(books, item)):
             if not booked_sum.entries or booked_sum.stated.row.number(booked_sum.stated.column) is None:
                 continue
             is_short = (
                 booked_sum.missing
                 and booked_sum.is_comparable(books)
-                and not _is_made_up(booked_sums(books, item)[at])
+                and not _is_made_up(booked_sums(books, item)[index])
             )
             if is_short or _is_over(books, booked_sum):
                 yield from _reminders(booked_sum, books.config.settings.language)
@@ -119,20 +121,20 @@ def statement_reminders(books: Books) -> Iterator[Finding]:
         if not (ledger := statement.item.ledger) or any(finding.is_error for finding in statement.findings):
             continue
         ledgers = covering(package.of_item(ledger.name), statement.period)
-        if (
-            not ledgers
-            or any(resource.is_held_back for resource in ledgers)
-            or not _same_books(statement, ledgers)
-        ):
+        if not ledgers or any(resource.is_held_back for resource in ledgers):
+            continue
+        if not _same_books(statement, ledgers):
             continue
         for side, word in zip(("income", "expense"), statement.item.schema.rows.statement[1:3], strict=True):
             stated, booked = (
                 sum((getattr(flow, side) for resource in tables for flow in flows_of(resource)), ZERO)
                 for tables in ([statement], ledgers)
             )
-            if stated != booked and stated - booked != _under([statement], side, set_apart(ledger)) - _under(
-                ledgers, side, ledger.category_rules.natures
-            ):
+            if stated == booked:
+                continue
+            stated_apart = _under([statement], side, set_apart(ledger))
+            booked_apart = _under(ledgers, side, ledger.category_rules.natures)
+            if stated - booked != stated_apart - booked_apart:
                 facts = {"side": translate_term(word), "stated": money(stated), "booked": money(booked)}
                 yield Finding.of("statement-differs", Place(statement.path), **facts)
 
@@ -154,15 +156,11 @@ def _under(resources: Sequence[Resource], side: str, categories: Container[str])
     """Return the total income or expense, as ``side`` says, of the rows in ``categories``."""
     total = ZERO
     for resource in resources:
-        amounts = resource.table.amounts(
-            resource.table.schema.name_of("amount" if resource.item.ledger else side) or ""
-        )
-        rows = zip(
-            resource.table.column(category_column(resource.item)[0]),
-            row_sides(resource.table),
-            amounts,
-            strict=True,
-        )
+        table = resource.table
+        role = "amount" if resource.item.ledger else side
+        amounts = table.amounts(table.schema.name_of(role) or "")
+        row_categories = table.column(category_column(resource.item)[0])
+        rows = zip(row_categories, row_sides(table), amounts, strict=True)
         total += sum(
             amount for category, row_side, amount in rows if row_side == side and category in categories
         )

@@ -77,7 +77,7 @@ def own_trades(name: str) -> set[str]:
 
 def party_groups(names: Iterable[str]) -> dict[str, str]:
     """Map each name to the first name of the same party. Two names that match a third are grouped too."""
-    order = {name: at for at, name in enumerate(dict.fromkeys(names))}
+    order = {name: position for position, name in enumerate(dict.fromkeys(names))}
     heads = {name: name for name in order}
     seen: dict[str, list[str]] = {}
 
@@ -115,8 +115,8 @@ def _fit(first: str, second: str) -> bool:
     short, long = sorted((first, second), key=len)
     if short == long or (len(short) >= 4 and long.endswith(short)):
         return True
-    ours, theirs = (short_name(name).removesuffix("队") for name in (first, second))
-    if len(ours) >= 4 and ours == theirs:
+    first_short, second_short = (short_name(name).removesuffix("队") for name in (first, second))
+    if len(first_short) >= 4 and first_short == second_short:
         return True
     town, proper_name, trade = firm_of(first)
     other_town, other, other_trade = firm_of(second)
@@ -133,9 +133,9 @@ def _has_bare_town(name: str, other: str) -> bool:
     An example is 柳河永固 (Liuhe Yonggu) and 永固 (Yonggu).
     """
     town, proper_name, _trade = firm_of(name)
-    other_town, theirs, _other_trade = firm_of(other)
-    before = proper_name.removesuffix(theirs)
-    is_town = before != proper_name and len(before) in (2, 3) and not (town or _KIND.fullmatch(theirs))
+    other_town, other_name, _other_trade = firm_of(other)
+    before = proper_name.removesuffix(other_name)
+    is_town = before != proper_name and len(before) in (2, 3) and not (town or _KIND.fullmatch(other_name))
     return is_town and (not other_town or before in other_town)
 
 
@@ -147,17 +147,21 @@ def _are_near(first: str, second: str) -> bool:
     """
     if f"({plain(first)})" in plain(second) or f"({plain(second)})" in plain(first):
         return True
-    town, *ours = firm_of(_bare(first))
-    other_town, *theirs = firm_of(_bare(second))
+    town, *first_parts = firm_of(_bare(first))
+    other_town, *second_parts = firm_of(_bare(second))
     if town not in other_town and other_town not in town:
-        return ours == theirs and (town[-1] in "镇乡") != (other_town[-1] in "镇乡")
-    our_text = "".join(ours)
-    other = "".join(theirs)
+        return first_parts == second_parts and (town[-1] in "镇乡") != (other_town[-1] in "镇乡")
+    first_text = "".join(first_parts)
+    second_text = "".join(second_parts)
     # One differing character suggests a typo only in the names of firms, not of persons. The names count as
     # firms if either looks like an organisation's, or if their last two characters are equal. Those are then
     # assumed to be a trade, as 机械 ("machinery") is in 顺发机械 and 顺达机械.
-    are_firms = is_firm(first) or is_firm(second) or our_text[-2:] == other[-2:]
-    if len(our_text) != len(other) or len(our_text) < 4 or not are_firms:
+    are_firms = is_firm(first) or is_firm(second) or first_text[-2:] == second_text[-2:]
+    if len(first_text) != len(second_text) or len(first_text) < 4 or not are_firms:
         return False
-    differing = [a + b for a, b in zip(our_text, other, strict=True) if a != b]
+    differing = [
+        letter + other_letter
+        for letter, other_letter in zip(first_text, second_text, strict=True)
+        if letter != other_letter
+    ]
     return len(differing) == 1 and not any(map(str.isnumeric, differing[0]))

@@ -55,6 +55,5 @@ def differences(stated: ByEntity, accounts: Sequence[AccountBalance]) -> list[tu
     else:
         # The table that names no entity agrees with one entity of the other table.
         pairs = []
-    return [
-        (ours, theirs) for ours, theirs in pairs if ours is not None and theirs is not None and ours != theirs
-    ]
+    known = [(amount, balance) for amount, balance in pairs if amount is not None and balance is not None]
+    return [(amount, balance) for amount, balance in known if amount != balance]

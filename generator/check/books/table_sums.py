@@ -51,23 +51,22 @@ SETTLED = BookingKind(False, repeats=True)
 
 @dataclass(frozen=True, slots=True, eq=False)
 class TableSum:
-    """An ``amount`` in yuan that a table's cell says was received or paid between ``start`` and ``end``.
-
-    The ledger may book it up to ``leeway`` earlier or a month later, linked to any of ``things``. It can be
-    called missing only if the ledger is available from ``since`` to ``until``. ``elsewhere`` is the part not
-    to expect in the ledger: it is declared off the books, or was paid before the ledger's first month.
-    """
+    """An ``amount`` in yuan that a table's cell says was received or paid between ``start`` and ``end``."""
 
     row: Row
     column: str
     amount: Decimal
     kind: BookingKind
+    # A ledger entry may be linked to any of these.
     things: tuple[CitedThing, ...]
     start: date
     end: date
+    # The amount can be called missing only if the ledger is available from ``since`` to ``until``.
     since: date
     until: date
+    # How much earlier than ``start`` the ledger may book the amount. It may also book it a month late.
     leeway: timedelta = _MONTH
+    # The part not to expect in the ledger: it is declared off the books, or was paid before the first month.
     elsewhere: Decimal = ZERO
 
     def is_near(self, day: date) -> bool:
@@ -116,8 +115,10 @@ def _rents(books: Books) -> Iterator[TableSum]:
         since = max(table_sum.start, row.day("签订日") or row.day("开始日") or table_sum.start)
         # Assume that fully paid rent was paid around its due date, so the ledgers of earlier months are not
         # needed.
-        if due and (due < table_sum.start or (due <= table_sum.until and not row.number("欠收"))):
-            since = due
+        if due:
+            is_paid = due <= table_sum.until and not row.number("欠收")
+            if due < table_sum.start or is_paid:
+                since = due
         yield replace(table_sum, since=since, leeway=max(2 * _MONTH, table_sum.start - since + _MONTH))
 
 
@@ -172,9 +173,10 @@ def _compensation(books: Books) -> Iterator[TableSum]:
         # One transfer commonly pays all kinds of a project's compensation.
         things = tuple(thing for table_sum in project_sums for thing in table_sum.things)
         yield from (replace(table_sum, things=things) for table_sum in project_sums)
-        if shares := {
+        shares = {
             table_sum: amount for table_sum in project_sums if (amount := table_sum.row.number("分配到户"))
-        }:
+        }
+        if shares:
             first = next(iter(shares))
             total = sum(shares.values(), ZERO)
             passing = replace(first, column="分配到户", amount=total, things=things, elsewhere=ZERO)

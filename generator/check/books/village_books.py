@@ -62,7 +62,9 @@ class Books:
         For YAML documents, return the rows of the table ``part``, or else the top-level fields as one row.
         """
         if (item, part) not in self._rows:
-            tables = ((r, r.parts.get(part) if part else r.table) for r in self.resources(item))
+            tables = (
+                (record, record.parts.get(part) if part else record.table) for record in self.resources(item)
+            )
             self._rows[item, part] = [
                 Row(resource, table, index, part)
                 for resource, table in tables
@@ -117,7 +119,11 @@ class Books:
     def gaps(self) -> Sequence[Period]:
         """Return the months between the ledger's first and last that are missing or held back."""
         filed = [*self.months, *(resource.period for resource in self.unusable(LEDGER))]
-        span = months_between(min(p.start for p in filed), max(p.end for p in filed)) if filed else ()
+        if not filed:
+            return []
+        first_day = min(period.start for period in filed)
+        last_day = max(period.end for period in filed)
+        span = months_between(first_day, last_day)
         return [month for month in span if month not in self.months]
 
     @cached_property

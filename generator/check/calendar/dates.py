@@ -218,7 +218,9 @@ class Ageing(Rule):
         table shows the state at the end of its period, or today if the period has not ended.
         """
         resource = rows.resource
-        series = [r for r in rows.context.others.get(resource.item.name, ()) if r.slug == resource.slug]
+        series = [
+            other for other in rows.context.others.get(resource.item.name, ()) if other.slug == resource.slug
+        ]
         if series and series[-1].period != resource.period:
             return
         day = reporting_day(resource, rows.context.as_of)

@@ -61,22 +61,21 @@ class DisplayPeriod(NamedTuple):
 
 
 class Obligation(NamedTuple):
-    """A village's duty to disclose one item for one period: the due date, the record and the status.
-
-    ``days_late`` is 0 unless the record is overdue or was posted late. ``basis`` cites the rule behind the
-    due date. ``is_posted`` means that publications.csv gives a posting date that is not in the future.
-    """
+    """A village's duty to disclose one item for one period: the due date, the record and the status."""
 
     item: DisclosureItem
     period: Period
     state: ObligationStatus
     due: DueDate | None
+    # The citation of the rule behind the due date.
     basis: str = ""
     resource: Resource | None = None
     publication: Publication | None = None
     corrections: tuple[Publication, ...] = ()
     display: DisplayPeriod | None = None
+    # This is 0 unless the record is overdue or was posted late.
     days_late: int = 0
+    # Whether publications.csv gives a posting date that is not in the future.
     is_posted: bool = False
 
     @property
@@ -266,11 +265,9 @@ def _required_periods(
     package: Package, config: CountyConfig, as_of: date, only: Container[str] | None = None
 ) -> Iterator[tuple[DisclosureItem, Period]]:
     village = package.village
-    for name, versions in (
-        name_and_versions
-        for name_and_versions in config.kept_items()
-        if only is None or name_and_versions[0] in only
-    ):
+    for name, versions in config.kept_items():
+        if only is not None and name not in only:
+            continue
         start = first_owed_day(package, config, name)
         for kind in sorted({version.period_kind for version in versions if version.period_kind is not None}):
             period = Period.holding(start, kind)

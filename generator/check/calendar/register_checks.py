@@ -27,19 +27,11 @@ def register_findings(package: Package, config: CountyConfig) -> Iterator[Findin
         path = files.get((line.item, line.stem))
         if path is None and line.kind == RegisterKind.NOTHING_TO_REPORT:
             period, slug = read_stem(line.stem)
-            same_slug = (
-                resource
-                for resource in package.of_item(line.item)
-                if resource.item.accepts.also_covers and resource.slug == slug
-            )
-            path = next(
-                (
-                    resource.path
-                    for resource in same_slug
-                    if period.start <= resource.period.start <= resource.period.end <= period.end
-                ),
-                None,
-            )
+            for resource in package.of_item(line.item):
+                is_within = period.start <= resource.period.start <= resource.period.end <= period.end
+                if resource.item.accepts.also_covers and resource.slug == slug and is_within:
+                    path = resource.path
+                    break
         place = Place(package.publications_path, line.line, "期间")
         if path is not None and line in standing_nil:
             yield Finding.of("register-contradiction", place, file=path)
@@ -97,8 +89,9 @@ def _unknown_holiday_findings(
     days = rule.days_after_end if rule and rule.in_workdays and kind in rule.applies_to else 0
     years = {config.workdays.lacking_year(obligation.period.end, days)}
     if display is not None:
-        numbers = (a.number("display_workdays") for a in legal_basis_of(item, kind, config, display.start))
-        years |= {config.workdays.lacking_year(display.start - timedelta(days=1), n) for n in numbers if n}
+        for article in legal_basis_of(item, kind, config, display.start):
+            if workdays := article.number("display_workdays"):
+                years.add(config.workdays.lacking_year(display.start - timedelta(days=1), workdays))
     for year in sorted(years - {0}):
         path = obligation.resource.path if obligation.resource else _folder_of(package, item, config)
         yield Finding.of("holidays-unknown", Place(path), year=year)

@@ -127,11 +127,8 @@ def ceiling_of(rounds: Table, row: Mapping[str, int], role: str = "valid") -> Ce
     known.
     """
     wider = ROUND_COUNTS[: ROUND_COUNTS.index(role)] if row.get(role) is None else (role,)
-    least = min(
-        (column for column in reversed(wider) if row.get(column) is not None),
-        key=row.__getitem__,
-        default=None,
-    )
+    stated = (column for column in reversed(wider) if row.get(column) is not None)
+    least = min(stated, key=row.__getitem__, default=None)
     return Ceiling(least, role_names(rounds)[least], row[least]) if least else None
 
 

@@ -383,7 +383,10 @@ def _withdrawal_findings(
     listed = head_of(resource).get("listed")
     for row, line in by_role(part_table):
         concerned = row["member"] in running or row.get("relative") == check.relative
-        if not concerned or (row.get("left") is not None and (listed is None or row["left"] <= listed)):
+        if not concerned:
+            continue
+        left_on = row.get("left")
+        if left_on is not None and (listed is None or left_on <= listed):
             continue
         for article in in_force(context, "exit", resource, day):
             place = Place(resource.path, line, names["left"])

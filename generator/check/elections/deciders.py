@@ -41,22 +41,19 @@ class Deciders(Rule):
         for steps in [cells] if self.part else ([cell] for cell in cells):
             text = " ".join(str(cell) for _index, cell in steps)
             named = [str(body) for body in known if str(body) in text]
-            dates = (
-                (rows.table.column(self.date)[i] for i, _cell in steps)
-                if self.date
-                else days_named(text, end)
-            )
+            if self.date:
+                dates = [rows.table.column(self.date)[index] for index, _cell in steps]
+            else:
+                dates = list(days_named(text, end))
             day = max(filter(None, dates), default=end)
-            if named:
-                for article in rows.articles(self.articles, day):
-                    allowed = [
-                        body
-                        for statute_article in rows.context.statutes.extended(article, day)
-                        for body in statute_article.bodies
-                    ]
-                    if allowed and set(allowed).isdisjoint(named):
-                        place = rows.place(steps[-1][0], self.column)
-                        basis = cited(article.citation)
-                        yield Finding.of(
-                            "decided-by", place, named=join_list(named), allowed=allowed[0], basis=basis
-                        )
+            if not named:
+                continue
+            for article in rows.articles(self.articles, day):
+                in_force = rows.context.statutes.extended(article, day)
+                allowed = [body for statute_article in in_force for body in statute_article.bodies]
+                if allowed and set(allowed).isdisjoint(named):
+                    place = rows.place(steps[-1][0], self.column)
+                    basis = cited(article.citation)
+                    yield Finding.of(
+                        "decided-by", place, named=join_list(named), allowed=allowed[0], basis=basis
+                    )

@@ -42,7 +42,7 @@ def in_force(
 
 def basis_of(context: CheckContext, question: str, resource: Resource, day: date) -> str:
     """Return the citation in brackets, or "" when no article applies."""
-    return next((cited(a.citation) for a in in_force(context, question, resource, day)), "")
+    return next((cited(article.citation) for article in in_force(context, question, resource, day)), "")
 
 
 def result_place(resource: Resource, results: str, line: int, role: str) -> Place:

@@ -149,9 +149,8 @@ def _attendance(
     if None in (row["present"], row["members"]):
         return
     is_by_household = bool(body.households) and row.get("by") == check.households
-    for article in context.statutes.in_force(
-        body.households if is_by_household else body.attend, row["date"]
-    ):
+    article_keys = body.households if is_by_household else body.attend
+    for article in context.statutes.in_force(article_keys, row["date"]):
         if not reaches(article, row["present"], row["members"]):
             place = Place(resource.path, line, role_names(votes)["present"])
             counts = {key: row[key] for key in ("body", "members", "present")}

@@ -40,7 +40,8 @@ class Shares(Rule):
         in which case ``basis`` names its source, such as the body's charter.
         """
         required_shares = [
-            (a.share, bool(a.number("strict")), a.citation) for a in rows.articles(self.articles)
+            (article.share, bool(article.number("strict")), article.citation)
+            for article in rows.articles(self.articles)
         ]
         for share, is_strict, basis in (
             *required_shares,
@@ -107,25 +108,22 @@ class Sizes(Rule):
                 most = article.number("most")
                 message_args = {"part": name, "size": size, "basis": cited(article.citation), "unit": unit}
                 if size < least or (most and size > most):
-                    # In a list that is too long, point at the first surplus row.
-                    at = (
-                        place
-                        if self.number or size < least
-                        else replace(place, line=rows.table.lines[rows.indexes[most]])
-                    )
-                    yield Finding.of(
-                        "members-number", at, asked=asked_number(least, most, unit), **message_args
-                    )
+                    cited_place = place
+                    if not self.number and size >= least:
+                        # In a list that is too long, point at the first surplus row.
+                        cited_place = replace(place, line=rows.table.lines[rows.indexes[most]])
+                    asked = asked_number(least, most, unit)
+                    yield Finding.of("members-number", cited_place, asked=asked, **message_args)
                 if article.number("odd") and size % 2 == 0:
                     yield Finding.of("members-odd", place, **message_args)
 
     def _sizes(self, rows: CheckedRows) -> list[tuple[int, Place]]:
         if self.number:
             return [(size, rows.place(index, self.number)) for index, size in rows.filled(self.number)]
-        return [
-            (len(rows.indexes), Place(rows.resource.path, rows.table.lines[first]))
-            for first in rows.indexes[:1]
-        ]
+        if not rows.indexes:
+            return []
+        first_line = rows.table.lines[rows.indexes[0]]
+        return [(len(rows.indexes), Place(rows.resource.path, first_line))]
 
 
 def asked_number(least: int, most: int, unit: str) -> str:

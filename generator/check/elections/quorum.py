@@ -25,16 +25,16 @@ SHORT_VOTES = frozenset(
 class Body(NamedTuple):
     """The voting rules of one body, such as the village assembly, as keys of statute articles.
 
-    Only the articles in force on the date of the vote apply. ``households`` replaces ``attend`` when one
-    person per household attends. With ``of_all`` the majority is counted among all members instead of those
-    present.
+    Only the articles in force on the date of the vote apply.
     """
 
     agree: Keys
     attend: Keys = ()
+    # These replace ``attend`` when one person per household attends.
     households: Keys = ()
     notice: Keys = ()
     size: Keys = ()
+    # Whether the majority is counted among all members instead of those present.
     of_all: bool = False
 
 

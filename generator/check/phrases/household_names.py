@@ -1,4 +1,4 @@
-"""Reads whose household a list's 户主 is, however a clerk has written it."""
+"""Finds the person's name in a list's 户主 (head of household) cell, however a clerk has written it."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ _LONGEST_NAME = 3
 
 @lru_cache(maxsize=8_192)
 def head_of(name: str) -> str:
-    """Return the person of 冯国栋户, 冯国栋一家, 冯国栋等3人 or 户主冯国栋; any other name as compared."""
+    """Return the name without words for a household: 冯国栋户, 冯国栋一家 and 户主冯国栋 all give 冯国栋."""
     name = simplified(name)
     if len(name) <= _LONGEST_NAME and name.isalpha() and name[-1] not in "户等":
         return name
@@ -38,13 +38,16 @@ def head_of(name: str) -> str:
 
 
 def kin_of(name: str) -> list[str]:
-    """Return the persons whose relative ``name`` is said to be, in brackets too: 冯国栋之妻."""
+    """Return the persons in phrases such as 冯国栋之妻 (Feng Guodong's wife), even inside brackets."""
     pieces = (piece for piece in re.findall(r"\w+", simplified(plain(name))) if len(piece) > _LONGEST_NAME)
     return [match[1] for piece in pieces if (match := _RELATIVE.fullmatch(piece))]
 
 
 @lru_cache(maxsize=256)
 def group_of(text: str) -> str:
-    """Return a group's name, so that 一组, 1 组 and 第一村民小组 are one."""
+    """Return a group's name in a form in which 一组, 1 组 and 第一村民小组 (all "group 1") are equal."""
     match = _GROUP.fullmatch(plain(text))
-    return match[1] + (in_figures(match[2]) if match[2] else "") if match else plain(text)
+    if not match:
+        return plain(text)
+    number = in_figures(match[2]) if match[2] else ""
+    return match[1] + number

@@ -67,12 +67,11 @@ def _places_in_full(text: str) -> str:
 def _spelt_out(match: re.Match[str]) -> str:
     numbers: list[str] = []
     for is_range, number in _MEMBER.findall(match[1]):
-        if (
-            is_range
-            and (first := in_figures(numbers[-1])).isdigit()
-            and (last := in_figures(number)).isdigit()
-        ):
-            numbers += map(str, range(int(first) + 1, min(int(last), 100)))
+        if is_range:
+            first = in_figures(numbers[-1])
+            last = in_figures(number)
+            if first.isdigit() and last.isdigit():
+                numbers += map(str, range(int(first) + 1, min(int(last), 100)))
         numbers.append(number)
     return "".join(number + match[2] for number in numbers)
 
@@ -106,21 +105,25 @@ def in_figures(number: str) -> str:
 @lru_cache(maxsize=8_192)
 def places_of(text: str) -> frozenset[tuple[str, str]]:
     """Return the villagers' groups and house numbers that ``text`` names, each as (kind, number)."""
-    return frozenset(
-        ("号" if kind == "号" else "组", in_figures(number))
-        for run, kind in _PLACE.findall(_places_in_full(text))
+    places = set()
+    for run, word in _PLACE.findall(_places_in_full(text)):
+        kind = "号" if word == "号" else "组"
         # 一二组 means "groups 1 and 2", but 十二组, with the character for ten, means "group 12".
-        for number in ((run,) if run.isdigit() or "十" in run or kind == "号" else run)
-    )
+        is_one_number = run.isdigit() or "十" in run or kind == "号"
+        for number in [run] if is_one_number else run:
+            places.add((kind, in_figures(number)))
+    return frozenset(places)
 
 
 def are_apart(first: str, second: str) -> bool:
     """Return whether two texts both name villagers' groups, or both house numbers, with none in common."""
-    ours = places_of(first)
-    theirs = places_of(second)
-    if not ours or not theirs:
+    first_places = places_of(first)
+    second_places = places_of(second)
+    if not first_places or not second_places:
         return False
-    return bool(({kind for kind, _n in ours} & {kind for kind, _n in theirs}) - dict(ours & theirs).keys())
+    common_kinds = {kind for kind, _number in first_places} & {kind for kind, _number in second_places}
+    agreeing_kinds = {kind for kind, _number in first_places & second_places}
+    return common_kinds != agreeing_kinds
 
 
 def are_alike(first: str, second: str) -> bool:
@@ -130,19 +133,21 @@ def are_alike(first: str, second: str) -> bool:
 
 def share_named(text: str, other: str) -> float:
     """Return the fraction of the topic of ``text`` that also appears in the topic of ``other``."""
-    ours = _pair_at_each_position(text)
-    theirs = pairs_of(other)
-    if theirs.isdisjoint(ours):
+    pairs = _pair_at_each_position(text)
+    other_pairs = pairs_of(other)
+    if other_pairs.isdisjoint(pairs):
         return 0
-    shared_positions = {at + step for at, pair in enumerate(ours) if pair in theirs for step in (0, 1)}
-    return min(1, len(shared_positions) / len(ours))
+    shared_positions = {
+        index + step for index, pair in enumerate(pairs) if pair in other_pairs for step in (0, 1)
+    }
+    return min(1, len(shared_positions) / len(pairs))
 
 
 @lru_cache(maxsize=8_192)
 def _pair_at_each_position(text: str) -> tuple[str, ...]:
     """Return each character of the topic of ``text`` with the next one. The last character is alone."""
     subject = subject_of(text)
-    return tuple(subject[at : at + 2] for at in range(len(subject)))
+    return tuple(subject[index : index + 2] for index in range(len(subject)))
 
 
 @lru_cache(maxsize=8_192)

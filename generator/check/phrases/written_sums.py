@@ -49,7 +49,8 @@ def in_figures(text: str) -> str:
 def _as_figure(match: re.Match[str]) -> str:
     figure = match["figure"]
     unit = match["unit"] or ""
-    if not (unit or match["sign"]) and ("万" not in figure or _MEASURE.match(match.string, match.end())):
+    has_currency = unit or match["sign"]
+    if not has_currency and ("万" not in figure or _MEASURE.match(match.string, match.end())):
         return match[0]
     amount = read_amount(figure)
     number = amount.number if amount else None

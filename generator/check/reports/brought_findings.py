@@ -1,4 +1,4 @@
-"""Finds what a merge request or a push brings: the findings that the county has with it, and not without."""
+"""Finds the findings that a merge request or a push adds to those that the county had before."""
 
 from __future__ import annotations
 
@@ -58,12 +58,12 @@ class Brought(NamedTuple):
 def proposal_of(root: Path, base: str, head: str) -> Iterator[ProposedMerge]:
     """Yield the result of merging ``head`` into ``base``. A base of zeros stands for a new branch."""
     new = Repository(root).tip(head or "HEAD")
-    # A forced push has replaced its base, and answers for its last commit.
+    # A forced push shares no history with its base, so only its last commit is checked.
     is_related = bool(git_output(root, "merge-base", "--end-of-options", base, new))
     old = commit_of(root, base if is_related else f"{new}^") if base.strip("0") else None
     with _checkout(root, old or new) as after:
         if old and try_git(after, *_MERGE, new).returncode:
-            # The host tells of the conflict; until it is settled, the branch is judged alone.
+            # The code host reports the conflict. Until it is resolved, the branch is checked alone.
             run_git(after, "reset", "--hard", new)
             old = git_text(root, "merge-base", old, new)
         yield ProposedMerge(root, after, old, new, changed_paths(after, old) if old else [], is_related)
@@ -107,7 +107,8 @@ def brought_findings(
     with _checkout(proposal.root, proposal.base) as before:
         try:
             findings = _not_among(findings, check(before).findings, proposal.merged, before, changed)
-        except SetupError:  # whoever mends the settings did not cause the errors that they hid
+        except SetupError:
+            # A change that fixes the settings did not cause the errors that the broken settings hid.
             findings = [finding for finding in findings if finding.place.file in changed]
     return Brought(findings, readings)
 
@@ -129,10 +130,9 @@ def affected_paths(root: Path, changed: Sequence[str]) -> list[str]:
     villages = walk_county(config).villages
     content = config.settings.content
     folders: list[str] = []
-    for group in (
-        *([village] for village in villages),
-        *([*gone, *heirs] for gone, heirs in successions(villages)),
-    ):
+    groups = [[village] for village in villages]
+    groups += [[*closed, *heirs] for closed, heirs in successions(villages)]
+    for group in groups:
         names = [config.display_path(content / village.folder) for village in group]
         if any(is_below(path, names) for path in changed):
             folders += names
@@ -151,28 +151,28 @@ def _not_among(
 ) -> list[Finding]:
     """Return what is left of ``findings`` when each ``known`` finding has cancelled one.
 
-    Lines move, and messages quote other lines: so it is the same finding if its message or its row is.
+    Two findings are the same if either their messages or the texts of their rows are equal. Messages alone
+    would not do, because they quote line numbers, and lines move.
     """
     lines = cache(lambda path: dict(enumerate(path.read_bytes().splitlines(), 1)) if path.is_file() else {})
 
     def marks(finding: Finding, county: Path) -> set[object]:
         return {finding.message, lines(county / finding.place.file).get(finding.place.line or 0)} - {None}
 
+    def kind_of(finding: Finding) -> tuple[object, ...]:
+        return finding.place.file, finding.place.column, finding.code, finding.severity
+
     earlier = defaultdict(list)
     for known_finding in known:
-        earlier[
-            known_finding.place.file, known_finding.place.column, known_finding.code, known_finding.severity
-        ].append(marks(known_finding, before))
+        earlier[kind_of(known_finding)].append(marks(known_finding, before))
     brought = []
-    for known_finding in findings:
-        known_marks = marks(known_finding, after)
-        others = earlier[
-            known_finding.place.file, known_finding.place.column, known_finding.code, known_finding.severity
-        ]
-        if same := next((other for other in others if other & known_marks), None):
+    for finding in findings:
+        new_marks = marks(finding, after)
+        others = earlier[kind_of(finding)]
+        if same := next((other for other in others if other & new_marks), None):
             others.remove(same)
-            if known_finding.is_error and known_finding.place.file in changed:
-                brought.append(replace(known_finding, severity=Severity.WARNING))
+            if finding.is_error and finding.place.file in changed:
+                brought.append(replace(finding, severity=Severity.WARNING))
         else:
-            brought.append(known_finding)
+            brought.append(finding)
     return brought

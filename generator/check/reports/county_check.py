@@ -201,7 +201,10 @@ def checked_records(county: County, village: Village, job: CheckJob, worker: Che
         by_path.setdefault(finding.place.file, []).append(finding)
     read = {package.publications_path, *(resource.path for resource in package.resources)}
     return VillageRecords(
-        tuple(replace(r, findings=(*r.findings, *by_path.get(r.path, ()))) for r in checked.resources),
+        tuple(
+            replace(record, findings=(*record.findings, *by_path.get(record.path, ())))
+            for record in checked.resources
+        ),
         tuple(finding for finding in package.findings if finding.place.file not in read),
         checked.words,
     )

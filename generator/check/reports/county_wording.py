@@ -1,4 +1,4 @@
-"""Words what the Python API returns, warns of and raises, in the county's language."""
+"""Translates the findings, warnings and errors of the Python API into the county's language."""
 
 from __future__ import annotations
 
@@ -64,5 +64,5 @@ class CountyWording:
             )
 
     def finding_dict(self, finding: Finding) -> FindingDict:
-        """Return the same as a dict."""
+        """Return a translated finding as a dict."""
         return finding_as_dict(self.finding(finding))

@@ -19,14 +19,16 @@ def severity_word(finding: Finding) -> str:
 
 
 def where_of(finding: Finding) -> str:
-    """Return where in its file a finding is: the sheet and cell of a clerk, else line and column."""
+    """Return where in its file a finding is: the sheet and cell of a workbook, or else line and column."""
     place = finding.place
     column = (
         _("“{column}”").format(column=place.heading or translate_term(place.column)) if place.column else ""
     )
     line = _("row {line}").format(line=place.line) if place.line else ""
     start = place.label or line
-    return (side_by_side(start, column) if start and column else start + column).strip()
+    if start and column:
+        return side_by_side(start, column).strip()
+    return (start + column).strip()
 
 
 def finding_line(finding: Finding) -> str:

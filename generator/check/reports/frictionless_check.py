@@ -24,7 +24,7 @@ from generator.read.tables.table_reader import TableReader
 
 
 def validate_county(root: Path, below: Sequence[str] = ()) -> list[Finding]:
-    """Return the findings on the files below these paths (default: all); a schema brings all its tables."""
+    """Return the findings on the files below these paths, or on all. Naming a schema selects its tables."""
     config = load_config(root)
     wanted = frozenset(below)
 
@@ -45,7 +45,8 @@ def validate_county(root: Path, below: Sequence[str] = ()) -> list[Finding]:
                 continue
             if not (faults := faults_of(item.source)):
                 findings += table_findings(table, path)
-            elif item.source not in schemas:  # whoever changed only the table cannot mend its schema
+            elif item.source not in schemas:
+                # Someone who changed only the table cannot be expected to fix its schema.
                 findings += (replace(fault, severity=Severity.WARNING) for fault in faults)
     return [masked(finding) for finding in dict.fromkeys(findings)]
 
@@ -87,7 +88,7 @@ def table_findings(table: Table, path: str) -> Iterator[Finding]:
     rows = list(zip(*table.texts.values(), strict=True))
     errors = () if table.is_blank else FrictionlessValidator(table.schema).errors(list(table.texts), rows)
     for kind, index, column in errors:
-        # An erasure outranks the length and form that the cell had.
+        # An erased cell need not have the length and the form that its column requires.
         if kind == "constraint-error" and index is not None and has_erased_mark(table.texts[column][index]):
             continue
         if index is not None and column in table.unknown_columns and not table.texts[column][index]:

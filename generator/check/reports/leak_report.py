@@ -124,7 +124,7 @@ def _git_leaks(
     if history:
         return top_folder, scan_history(top_folder, tally=tally)
     if pushed is not None:
-        # Hooks name the commit that is pushed; the publishing script asks up to HEAD, which is stored.
+        # Hooks name the commit that is pushed. The publishing script scans up to HEAD, which is not a push.
         is_push = not pushed.endswith("..HEAD")
         return top_folder, scan_range(
             top_folder, _without_erased(top_folder, pushed), tally=tally, is_push=is_push
@@ -159,7 +159,7 @@ def _allowances_pushed(top_folder: Path, pushed: str | None) -> Allowlist:
 
 
 def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
-    """Yield the leaks by file, then what could not be checked; of many alike the rest is counted."""
+    """Yield the leaks by file, then what could not be checked. Similar leaks beyond a limit are counted."""
     if not leaks:
         return
     from generator.check.reports.finding_text import SHOWN_ALIKE, finding_lines
@@ -202,7 +202,7 @@ def _unread_lines(leaks: Sequence[Leak]) -> Iterator[str]:
 
 
 def place_of(leak: Leak) -> str:
-    """Return where in its file a leak stands, in words, with a space behind it; "" for the whole file."""
+    """Return where in its file a leak is, in words, with a trailing space; "" for the whole file."""
     words = []
     if leak.cell:
         words.append(_("cell {cell}").format(cell=leak.cell))

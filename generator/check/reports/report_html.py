@@ -24,10 +24,10 @@ def render_report(template: str, title: str, summary: Iterable[str], **values: o
 
 def html_report(findings: Collection[Finding], title: str, summary: str) -> str:
     """Return a page that lists ``findings`` file by file, each with what to write instead."""
-    files = (
-        (file, [(finding, severity_word(finding), where_of(finding)) for finding in file_findings])
-        for file, file_findings in groupby(findings, lambda finding: finding.place.file)
-    )
+    files = []
+    for file, file_findings in groupby(findings, lambda finding: finding.place.file):
+        rows = [(finding, severity_word(finding), where_of(finding)) for finding in file_findings]
+        files.append((file, rows))
     return render_report("findings.html.j2", title, [summary], files=files)
 
 

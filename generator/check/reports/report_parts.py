@@ -80,9 +80,8 @@ def _files_of(
     findings: Collection[Finding], sources: SourceLines | None
 ) -> Iterator[tuple[str, Sequence[Finding]]]:
     """Yield each file with its findings, in the file's own words if ``sources`` can read it."""
-    for file, file_findings in (
-        findings.by_file() if isinstance(findings, FindingStore) else by_file(findings)
-    ):
+    files = findings.by_file() if isinstance(findings, FindingStore) else by_file(findings)
+    for file, file_findings in files:
         yield file, sources.in_own_words(file, file_findings) if sources else file_findings
 
 

@@ -25,9 +25,9 @@ from generator.read.formats.csv_text import rows_as_written, split_table
 from generator.read.formats.decode_text import decode_or_none
 from generator.read.record_path import parse_record_path
 
-# Each quoted file is scanned once more, and nobody reads on beyond so many.
+# Quoting a file needs another privacy scan, and nobody reads the quotations of more files than this.
 _MOST_FILES = 20
-# Letters shown of the cell, and of each side of it.
+# How many characters are shown of the cell, and of the text on each side of it.
 _REACH = 32
 # A larger file is not read again only to find its headings.
 _MOST_BYTES = 1_000_000
@@ -44,10 +44,9 @@ class SourceLines:
 
     def of(self, file: str, findings: Sequence[Finding]) -> dict[Place, list[str]]:
         """Return the lines to print below the findings of one file."""
-        # Beside an error, a reminder may be about the version that stays published.
-        places = [
-            finding.place for finding in [f for f in findings if f.is_error] or findings if finding.place.line
-        ]
+        # If the file has an error, its warnings may be about the version that stays published.
+        errors = [finding for finding in findings if finding.is_error]
+        places = [finding.place for finding in errors or findings if finding.place.line]
         named = {finding.place.line for finding in findings if finding.code == "sub-account-name"}
         places = [place for place in places if place.line not in named]
         subject = parse_record_path(file, self._config)
@@ -101,7 +100,8 @@ def _has_known_column(text: str, schema: TableSchema) -> bool:
 def _table_lines(text: str, places: Sequence[Place], schema: TableSchema) -> dict[Place, list[str]]:
     separator, rows, heading = split_table(text) or (",", [], -1)
     fields = heading_fields(rows[heading], schema) if heading >= 0 else []
-    if not any(fields):  # it may be anything, also a list of persons
+    # A table without any known column may be anything, even a list of persons.
+    if not any(fields):
         return {}
     names = [field.name if field else label for field, label in zip(fields, rows[heading], strict=True)]
     cell = re.compile(rf'( *"(?:[^"]|"")*"|[^{separator}]*)[{separator}]')
@@ -130,7 +130,8 @@ def _document_line(line: str, place: Place) -> list[str]:
 
 def _marked(line: str, place: Place, span: tuple[int, int] | None) -> list[str]:
     """Return the line beside its number, and carets below ``span``."""
-    line = "".join(char if char.isprintable() else " " if char.isspace() else "?" for char in line)
+    line = re.sub(r"\s", " ", line)
+    line = "".join(char if char.isprintable() else "?" for char in line)
     if span is None:
         return [f"{place.line:>6} | {_cut(line, 3 * _REACH)}"]
     start, end = span
