@@ -17,7 +17,6 @@ from typing import ParamSpec, TypeAlias
 
 from generator.check import (
     amended_rules,
-    changed_records,
     document_dates,
     list_checks,
     receipt_checks,
@@ -205,7 +204,7 @@ BOOKS_CHECKS: Checks[[Books]] = (
     reminders.statement_reminders,
     stated_balances.stated_balances,
     broken_links.broken_links,
-    changed_records.change_findings,
+    broken_links.change_findings,
     outgoing_members.unnamed_departures,
     edition_order.unordered_editions,
 )

@@ -27,7 +27,11 @@ def repeated_files(files: Sequence[Resource], shown: Container[Resource]) -> dic
     findings = {}
     by_owner: dict[str, list[_Filed]] = {}
     ledgers = [file for file in files if file.table.schema.book_fields and not file.is_held_back]
-    ledgers.sort(key=lambda resource: (resource not in shown, _is_statement(resource), *_rank(resource)))
+
+    def rank(ledger: Resource) -> tuple[bool, bool, bool, str]:
+        return ledger not in shown, _is_statement(ledger), format_of(ledger.path) == "yaml", ledger.slug
+
+    ledgers.sort(key=rank)
     for ledger in ledgers:
         books = list(_books(ledger))
         originals = (
@@ -46,10 +50,6 @@ def repeated_files(files: Sequence[Resource], shown: Container[Resource]) -> dic
             for figures in books:
                 by_owner.setdefault(_owner_key(figures.book), []).append((ledger, figures))
     return findings
-
-
-def _rank(ledger: Resource) -> tuple[bool, str]:
-    return format_of(ledger.path) == "yaml", ledger.slug
 
 
 def _owner_key(book: Book) -> str:

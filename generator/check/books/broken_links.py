@@ -1,4 +1,4 @@
-"""Finds references to contracts, projects, vouchers or meetings that match nothing, or are ambiguous."""
+"""Finds references to contracts, projects, vouchers, meetings or records that match nothing, or several."""
 
 from __future__ import annotations
 
@@ -36,6 +36,18 @@ def broken_links(books: Books) -> Iterator[Finding]:
         for name in split_cell(row.role("meeting")):
             if not meetings.named(name, day) and not meetings.lacks_minutes(day):
                 yield Finding.of("link-no-meeting", _place(row, "meeting"), link=name)
+
+
+def change_findings(books: Books) -> Iterator[Finding]:
+    """Yield a warning for each 变更 ("amends") cell that names no other record of the village."""
+    package = books.package
+    for resource in package.resources:
+        column = resource.table.schema.name_of("changes") or ""
+        for index, cell in enumerate(resource.table.texts.get(column, ())):
+            others = (other for other in package.resources if other is not resource)
+            if cell and not any(cell == f"{other.item.name}/{other.stem}" for other in others):
+                place = Place(resource.path, resource.table.line_of(index, column), column)
+                yield Finding.of("changed-record-missing", place, column=column)
 
 
 def _rows_with(books: Books, role: str) -> Iterator[Row]:

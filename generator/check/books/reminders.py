@@ -118,7 +118,8 @@ def statement_reminders(books: Books) -> Iterator[Finding]:
     """
     package = books.package
     for statement in package.resources:
-        if not (ledger := statement.item.ledger) or any(finding.is_error for finding in statement.findings):
+        ledger = statement.item.ledger
+        if not ledger or any(finding.is_error for finding in statement.findings):
             continue
         ledgers = covering(package.of_item(ledger.name), statement.period)
         if not ledgers or any(resource.is_held_back for resource in ledgers):

@@ -8,7 +8,6 @@ from datetime import date
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.core.values.table import ZERO
 from generator.read.books.closing_balances import opening_of, rows_by_key
@@ -113,7 +112,8 @@ def follow_books(files: Sequence[BookFile], ends: dict[_Series, BookEnd]) -> lis
             if end is None:
                 ends[series] = BookEnd(file, rows.closing(None))
                 continue
-            if not _is_adjacent(end.file.ledger.period, file.ledger.period):
+            previous = end.file.ledger.period
+            if previous != file.ledger.period and not previous.leads_to(file.ledger.period):
                 end = end._replace(spans_gap=True)
             joints.append(BookJoint(series, end, file))
             ends[series] = BookEnd(file, rows.closing(end.closing), end.spans_gap and rows.opening is None)
@@ -152,7 +152,3 @@ def _is_broken(joint: BookJoint) -> bool:
         return True
     # The balance before is unknown, so only the dates can contradict this order.
     return later.start < end.file.books[series].days[-1]
-
-
-def _is_adjacent(earlier: Period, later: Period) -> bool:
-    return earlier == later or earlier.leads_to(later)

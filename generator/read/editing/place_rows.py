@@ -51,7 +51,8 @@ class RowPlacer:
                 continue
             anchor, is_later = self._anchor(new_index, anchors)
             entry_list = anchor.entry_list if anchor else self._layout.lists[0]
-            entries.setdefault(new_index, PlacedEntry(cells, _blank_row(entry_list), entry_list))
+            blank_row = EditedRow(dict.fromkeys(entry_list.heading.cells, ""))
+            entries.setdefault(new_index, PlacedEntry(cells, blank_row, entry_list))
             if anchor is None:
                 below.setdefault(self._layout.lists[0].heading, []).append(entries[new_index].row)
             elif self._is_newest_first:
@@ -137,7 +138,3 @@ class RowPlacer:
             for column in entry_list.span if self._is_side_by_side(entry_list) else columns:
                 entry.row.cells[column] = ""
         return {entry.row for entry in removed} - used
-
-
-def _blank_row(entry_list: EntryList) -> EditedRow:
-    return EditedRow(dict.fromkeys(entry_list.heading.cells, ""))

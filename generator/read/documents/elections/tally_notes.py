@@ -153,9 +153,6 @@ class TallyNotes:
         rest = _SEATS.sub("", caption.removeprefix(post))
         return post if self._has_only_usual_words("".join(filter(str.isalnum, rest))) else ""
 
-    def _is_usual_post(self, post: str) -> bool:
-        return bool(post) and self._has_only_usual_words(post)
-
     def _has_only_usual_words(self, text: str) -> bool:
         return "" in cores(folded(text), self._schema.field_named(self._post).fillers)
 
@@ -166,7 +163,12 @@ class TallyNotes:
     def _is_title(self, text: str) -> bool:
         """Return whether a tally's first line names the election, rather than a post or an annex."""
         names_event = any(word in text.lower() for word in ("选举", "补选", "结果", "result", "tally"))
-        return names_event or not (is_annex(text) or self._is_usual_post(self._post_in(text)))
+        if names_event:
+            return True
+        if is_annex(text):
+            return False
+        post = self._post_in(text)
+        return not (post and self._has_only_usual_words(post))
 
     def _pairs(self, cells: Sequence[str]) -> Iterator[tuple[str, str]]:
         """Yield the (label, value) pairs in a row of notes. Unlabelled text gets the label ""."""
