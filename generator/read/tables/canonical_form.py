@@ -58,8 +58,10 @@ def plain_columns(text: str, reader: TableReader) -> dict[str, list[str]] | None
     if _may_name_currency(texts, schema):
         return None
     # A book's own name may hold an account's number, which the full reader removes.
-    has_own_books = any(not all(map(f.is_standard, set(texts[f.name]) - {""})) for f in schema.book_fields)
-    if has_own_books or _may_have_split_amount(texts, schema) or _has_private_labels(texts, schema):
+    for field in schema.book_fields:
+        if not all(map(field.is_standard, set(texts[field.name]) - {""})):
+            return None
+    if _may_have_split_amount(texts, schema) or _has_private_labels(texts, schema):
         return None
     if schema.rows.accounts is None:
         return None if may_hold_unlabelled_total(texts, schema) else texts
@@ -126,11 +128,10 @@ def _may_hold_sums(texts: Mapping[str, Sequence[str]], schema: TableSchema) -> b
     words = set(category)
     if "" in words or field.default in words or (field.words and words.difference(field.words)):
         return True
-    return any(
-        first.strip("0.") and other.strip("0.")
-        for first, other in zip(income, expense, strict=False)
-        if first and other
-    )
+    for received, paid in zip(income, expense, strict=False):
+        if received and paid and received.strip("0.") and paid.strip("0."):
+            return True
+    return False
 
 
 def _may_open_late(texts: Mapping[str, Sequence[str]], schema: TableSchema) -> bool:
@@ -140,11 +141,11 @@ def _may_open_late(texts: Mapping[str, Sequence[str]], schema: TableSchema) -> b
         return False
     first_day = min(days)
     income, expense, category = (texts.get(schema.name_of(role) or "", ()) for role in _LEDGER_ROLES)
-    # A row with an amount is an entry with the wrong category, which the checks report.
-    return any(
-        day > first_day and word in schema.rows.openings and not (received or paid)
-        for day, received, paid, word in zip(days, income, expense, category, strict=False)
-    )
+    for day, received, paid, word in zip(days, income, expense, category, strict=False):
+        # A row with an amount is an entry with the wrong category, which the checks report.
+        if day > first_day and word in schema.rows.openings and not received and not paid:
+            return True
+    return False
 
 
 def _has_row_without_money(texts: Mapping[str, Sequence[str]], schema: TableSchema) -> bool:
@@ -163,9 +164,12 @@ def looks_canonical(text: str, schema: TableSchema) -> bool:
     fields = schema.columns_of(header)
     if header != [field.name for field in fields] or _has_spaces_or_totals(text, schema):
         return False
-    row = ",".join(f"(?:{_cell_form(f)}{'' if f.is_required and not f.is_derived else '|'})" for f in fields)
+    cell_patterns = []
+    for field in fields:
+        may_be_empty = field.is_derived or not field.is_required
+        cell_patterns.append(f"(?:{_cell_form(field)}{'|' if may_be_empty else ''})")
     try:
-        fits = re.compile(row).fullmatch
+        fits = re.compile(",".join(cell_patterns)).fullmatch
     except re.error:  # A pattern from a custom schema may be invalid inside a larger pattern.
         return False
     lines = text[end + 1 :].splitlines()
@@ -183,7 +187,9 @@ def _cell_form(field: Field) -> str:
 
 
 def _has_spaces_or_totals(text: str, schema: TableSchema) -> bool:
-    if any(space in text for space in _SPACES) or (" " in text and _SPACE_AT_END.search(text)):
+    if any(space in text for space in _SPACES):
+        return True
+    if " " in text and _SPACE_AT_END.search(text):
         return True
     may_have_total = not schema.rows.has_totals and ("计" in text or "结," in text)
     return may_have_total and _TOTAL.search(text, text.find("\n")) is not None

@@ -123,7 +123,8 @@ def _texts(field: Field) -> _Values:
             return None
         # ``has_traces`` is a rough test for spreadsheet damage, and some valid names trigger it. Confirm the
         # damage before falling back to Frictionless, which costs each process 15 MB to load.
-        if has_traces(joined) and any(has_traces(text) and damage_of(text, field) for text in texts):
+        suspects = filter(has_traces, texts) if has_traces(joined) else ()
+        if any(damage_of(text, field) for text in suspects):
             return None
         lengths = set(map(len, texts))
         if max(lengths) > longest or min(lengths) < shortest:

@@ -42,7 +42,9 @@ def heading_findings(readings: Sequence[TableReading]) -> list[Finding]:
             for finding in reading.plan.findings
             if finding.finding.code.startswith(("header-", "key-"))
         ]
-        missing = dict.fromkeys(f.name for f in reading.plan.added.values() if is_needed(f, schema))
+        missing = dict.fromkeys(
+            field.name for field in reading.plan.added.values() if is_needed(field, schema)
+        )
         if reading.plan.numbered and is_needed(reading.plan.numbered, schema):
             missing = {reading.plan.numbered.name: None, **missing}
         if reading.other_currency and missing and not is_ledger(schema):
@@ -74,7 +76,12 @@ def are_accounts(readings: Sequence[TableReading]) -> bool:
 def _are_two_sides(readings: Sequence[TableReading]) -> bool:
     """Return whether a file has exactly two tables, one for a ledger's income and one for its expenses."""
     sides = ledger_sides(readings[0].schema) or ()
-    filled = [side for reading in readings for side in sides if any(r.cells[side] for r in reading.records)]
+    filled = [
+        side
+        for reading in readings
+        for side in sides
+        if any(record.cells[side] for record in reading.records)
+    ]
     return len(readings) == len(sides) and len(filled) == len(set(filled))
 
 
@@ -148,7 +155,8 @@ def _worded(reading: TableReading, asked: CellFinding, records: Sequence[Record]
     if finding.code == "counter-account-unused":
         # The column may hold the sub-accounts of another one, which was understood.
         category = reading.schema.name_of("category") or ""
-        return None if any(record.account and record.cells[category] for record in records) else finding
+        is_understood = any(record.account and record.cells[category] for record in records)
+        return None if is_understood else finding
     if finding.code == "extra-unshown":
         return finding
     if finding.code == "sheet-note" and is_ledger(reading.schema) and not asked.is_routine:
@@ -172,14 +180,17 @@ def _name_without_money(reading: TableReading, place: Place) -> str:
 def _has_amount(reading: TableReading, place: Place) -> bool:
     """Return whether a row above the header has a number in an amount column, and so may be an entry."""
     cells = reading.grid.rows[(place.line or 1) - 1]
-    columns = (c for block in reading.plan.blocks for c in block.columns if c.index < len(cells))
+    columns = (column for column in reading.plan.columns if column.index < len(cells))
     return any(column.field.unit and figure_in(cells[column.index]) for column in columns)
 
 
 def _sides_at(reading: TableReading, cell: tuple[int, int], records: Sequence[Record]) -> int:
     """Return the ``filled_sides`` of the row at ``cell``, or 0 if the table is not a ledger."""
-    block = next((n for n, b in enumerate(reading.plan.blocks) if cell[1] <= b.last), 0)
-    record = next((r for r in records if (r.row, r.block) == (cell[0], block)), None)
+    row, column = cell
+    block_number = next(
+        (number for number, block in enumerate(reading.plan.blocks) if column <= block.last), 0
+    )
+    record = next((record for record in records if (record.row, record.block) == (row, block_number)), None)
     if record is None or not ledger_sides(reading.schema):
         return 0
     return filled_sides(record.cells, reading.schema)

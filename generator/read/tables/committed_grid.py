@@ -124,7 +124,9 @@ def _separator(head: str, field_called: Callable[[str], Field | None], columns: 
             if len(row) <= best[1]:
                 continue
             fields = (field_called(cell) for cell in row[:COLUMN_LIMIT] if len(cell) < _LONGEST_HEADING)
-            best = max(best, (separator, len({f.name for f in fields if f})), key=lambda counted: counted[1])
+            known_names = {field.name for field in fields if field}
+            if len(known_names) > best[1]:
+                best = (separator, len(known_names))
             if 2 * best[1] > columns:
                 return best
     return best

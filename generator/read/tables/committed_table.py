@@ -89,34 +89,36 @@ def read_committed(
     has_markers = any(marker in text for marker in MARKERS)
     unmerged = unmerged_rows(grid) if has_markers else []
     book_titles, of_owner = _book_titles(tables, reader)
-    readings = [
-        read_table(
+    readings = []
+    for sheet in sheets:
+        answers = Answers(
+            village_name=village.name if village else "",
+            confirmed=mapping,
+            rows=RowAnswers(given, proved_entries=sheet.proved_entries),
+            book_titles=book_titles,
+            owner_titles=of_owner,
+            has_earlier_units=reader.has_earlier_units,
+            layout_account=sheet.layout_account,
+        )
+        readable_rows = [row for row in sheet.table.rows if row not in unmerged]
+        reading = read_table(
             grid=sheet.grid,
-            table=replace(sheet.table, rows=[row for row in sheet.table.rows if row not in unmerged]),
+            table=replace(sheet.table, rows=readable_rows),
             vocabulary=vocabulary,
             time=time,
-            answers=Answers(
-                village_name=village.name if village else "",
-                confirmed=mapping,
-                rows=RowAnswers(given, proved_entries=sheet.proved_entries),
-                book_titles=book_titles,
-                owner_titles=of_owner,
-                has_earlier_units=reader.has_earlier_units,
-                layout_account=sheet.layout_account,
-            ),
+            answers=answers,
             reporter=reporter,
             adviser=NamedColumns(village),
             neighbours=[other for other in tables if other.heading.row != sheet.table.heading.row],
         )
-        for sheet in sheets
-    ]
+        readings.append(reading)
     titles = _table_titles(grid, tables, readings)
     findings = [
         *period_findings(title_texts(grid, tables), file, period, must_reach_end=is_ledger(schema)),
         *(Finding.of("row-unmerged", Place(file, row + 1)) for row in unmerged),
     ]
-    if wrong := heading_findings(readings):
-        return SavedTable(findings=[*findings, *wrong], titles=titles)
+    if heading_errors := heading_findings(readings):
+        return SavedTable(findings=[*findings, *heading_errors], titles=titles)
     for reading, sheet in zip(readings, sheets, strict=True):
         finish_account(reading, sheet)
     records = _ledger_records(readings) if ledger_sides(schema) else readings[0].records
@@ -155,11 +157,8 @@ def read_committed(
     )
     findings = [finding for finding in findings if finding.code not in MISTAKES]
     states_opening = any(account_reading.rows.opening is not None for account_reading in readings)
-    has_figures = (
-        records
-        or states_opening
-        or any(c.amount for account_reading in readings for c in account_reading.rows.claims)
-    )
+    claims = (claim for reading in readings for claim in reading.rows.claims)
+    has_figures = records or states_opening or any(claim.amount for claim in claims)
     is_idle = _carries_balances(reader) and not has_figures
     return replace(
         saved,
@@ -260,14 +259,8 @@ def _check_claims(readings: Sequence[TableReading], records: Sequence[Record]) -
     claims = [claim for reading in readings for claim in reading.rows.claims]
     if not records or not claims:
         return None
-    opening = next(
-        (
-            account_reading.rows.opening
-            for account_reading in readings
-            if account_reading.rows.opening is not None
-        ),
-        None,
-    )
+    openings = (reading.rows.opening for reading in readings)
+    opening = next((amount for amount in openings if amount is not None), None)
     reading = readings[0]
     schema = reading.schema
     balance = schema.ledger_columns.balance
@@ -300,18 +293,18 @@ def _enter_balance(
     """
     balance = schema.ledger_columns.balance
     flows = [record.net_amount for record in records]
-    # 本月结余 (this month's balance) can also mean income minus expenses for the month. That figure does not
-    # reveal the opening balance.
-    closings = (
-        c
-        for c in claims
-        if c.role in (Role.CLOSING, Role.BALANCE) and (c.amount != sum(flows) or len(flows) == 1)
-    )
     if opening is not None:
         records[0].cells[balance] = _cell(opening + flows[0], schema.field_named(balance))
-    elif closing := next(closings, None):
-        record = next((record for record in records if record.row == closing.after), records[-1])
-        record.cells[balance] = _cell(closing.amount, schema.field_named(balance))
+        return
+    for claim in claims:
+        if claim.role not in (Role.CLOSING, Role.BALANCE):
+            continue
+        # 本月结余 (this month's balance) can also mean income minus expenses for the month. That figure does
+        # not reveal the opening balance.
+        if claim.amount != sum(flows) or len(flows) == 1:
+            record = next((record for record in records if record.row == claim.after), records[-1])
+            record.cells[balance] = _cell(claim.amount, schema.field_named(balance))
+            return
 
 
 def _cell(amount: Decimal, field: Field) -> str:
@@ -321,28 +314,35 @@ def _cell(amount: Decimal, field: Field) -> str:
 def _columns(readings: Sequence[TableReading], records: Sequence[Record]) -> dict[str, list[str]]:
     """Return the cells by schema column. A cell that could not be parsed keeps its original text."""
     schema, grid = readings[0].schema, readings[0].grid
-    mapped = {
-        c.field.name: c.index
-        for account_reading in readings
-        for block in account_reading.plan.blocks
-        for c in block.columns
-    }
+    mapped = {column.field.name: column.index for reading in readings for column in reading.plan.columns}
     for reading in readings:
-        unread = [finding for finding in reading.rows.findings if finding.is_unread]
-        by_place = {(r.row, r.block): r for r in reading.records} if unread else {}
-        for finding in unread:
-            if cell := parse_cell_name(finding.cell):
-                block = next(n for n, b in enumerate(reading.plan.blocks) if cell[1] <= b.last)
-                if record := by_place.get((cell[0], block)):
-                    row, column = cell
-                    record.cells[finding.finding.place.column or ""] = reading.grid.rows[row][
-                        column
-                    ].text.strip()
+        _restore_unread_cells(reading)
         _restore_merged_names(reading)
-    columns = {f.name: [record.cells[f.name] for record in records] for f in schema.columns_of(mapped)}
+    names = (field.name for field in schema.columns_of(mapped))
+    columns = {name: [record.cells[name] for record in records] for name in names}
     if "期间" in mapped:
-        respell_periods(columns, [grid.rows[r.row][mapped["期间"]].text for r in records], schema)
+        periods = [grid.rows[record.row][mapped["期间"]].text for record in records]
+        respell_periods(columns, periods, schema)
     return columns
+
+
+def _restore_unread_cells(reading: TableReading) -> None:
+    """Give each cell that could not be parsed its original text, so that validation reports it."""
+    unread = [finding for finding in reading.rows.findings if finding.is_unread]
+    if not unread:
+        return
+    by_place = {(record.row, record.block): record for record in reading.records}
+    for finding in unread:
+        position = parse_cell_name(finding.cell)
+        if position is None:
+            continue
+        row, column = position
+        block_number = next(
+            number for number, block in enumerate(reading.plan.blocks) if column <= block.last
+        )
+        if record := by_place.get((row, block_number)):
+            name = finding.finding.place.column or ""
+            record.cells[name] = reading.grid.rows[row][column].text.strip()
 
 
 def _restore_merged_names(reading: TableReading) -> None:

@@ -128,7 +128,8 @@ def _read_leniently(
     errors = [finding for finding in asked.findings if finding.is_error]
     # An unknown column of amounts is not excused, because the table would be shown without them.
     excused = (*_QUESTIONS, *SHEETS, "row-unpaid")
-    if not errors or not all(finding.code in excused or is_about_status(finding) for finding in errors):
+    are_all_excused = all(finding.code in excused or is_about_status(finding) for finding in errors)
+    if not errors or not are_all_excused:
         return None
     reminders = [as_reminder(finding) if finding.is_error else finding for finding in asked.findings]
     lines = [finding.place.line or 0 for finding in errors if finding.code in _QUESTIONS]
@@ -163,17 +164,16 @@ def _validated(
         # Drop the cell findings that a finding about the whole row or column already explains.
         lines = {finding.place.line for finding in findings if finding.code == "row-doubt"}
         columns = {finding.place.column for finding in findings if finding.code in OF_A_COLUMN}
-        findings += (
-            cell_finding
-            for cell_finding in cell_findings
-            if not (cell_finding.code == "cell-required" and cell_finding.place.line in lines)
-            and cell_finding.place.column not in columns
-        )
+        for cell_finding in cell_findings:
+            is_in_doubtful_row = cell_finding.code == "cell-required" and cell_finding.place.line in lines
+            if not is_in_doubtful_row and cell_finding.place.column not in columns:
+                findings.append(cell_finding)
     elif not _has_error(findings) and not saved.is_idle:
         findings.append(Finding.of("rows-missing", Place(file, 1)))
     if is_utf8 and saved.is_canonical:
         return table, findings
-    if is_utf8 and saved.written and _has_error(findings) and all(f.code != "row-doubt" for f in findings):
+    has_doubtful_row = any(finding.code == "row-doubt" for finding in findings)
+    if is_utf8 and saved.written and _has_error(findings) and not has_doubtful_row:
         # Fall back to reading the cells literally. A file that is valid when read that way may already be
         # published, so accept it and leave any mistakes to the checks.
         written_lines = range(2, len(next(iter(saved.written.values()))) + 2)
@@ -296,8 +296,11 @@ def _read_columns(
     unstated = set()
     for field in reader.schema.fields:
         cells = columns.get(field.name, ()) if field.default else ()
+        if "" not in cells:
+            continue
         # Do not use the default account if other rows name theirs: an empty cell could mean any account.
-        if "" in cells and not (field.name in (reader.schema.rows.accounts or ()) and any(cells)):
+        names_book = field.name in (reader.schema.rows.accounts or ())
+        if not (names_book and any(cells)):
             filled[field.name] = [cell or field.default for cell in cells]
             unstated.add(field.name)
     table, findings = reader.read([filled.get(field.name) for field in reader.schema.fields], lines, file)

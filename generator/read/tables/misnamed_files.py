@@ -75,7 +75,8 @@ def income_statement_finding(file: SourceFile, village: Village, config: CountyC
     if not any(INCOME_STATEMENT.search(normalise_label(title)) for title in titles):
         return None
     path = _from_root(file, config)
-    command = _command("cunwu", "import", path, "--village", village.slug, "--item", _STATEMENT_ITEM)
+    options = ("--village", village.slug, "--item", _STATEMENT_ITEM)
+    command = _command("cunwu", "import", path, *options)
     return Finding.of("file-income-statement", Place(file.display_path), command=command)
 
 
@@ -90,8 +91,8 @@ def duplicate_finding(file: SourceFile, other: SourceFile, config: CountyConfig)
         taken = stored_records(Path(file.path).parent, FORMATS)
         free = next(number for number in count(int(slug) + 1) if f"{period}--{number}" not in taken)
         advice = _(
-            "Both names end with --{taken}. If this file is a copy, delete it; o"
-            "therwise end its name with --{free}"
+            "Both names end with --{taken}. If this file is a copy, delete it; "
+            "otherwise end its name with --{free}"
         ).format(taken=slug, free=free)
     of_host, guest = sorted(
         (placed(source_file, config) for source_file in (file, other)),
@@ -156,12 +157,11 @@ def _stated_period(file: SourceFile, item: DisclosureItem) -> Period | None:
     named = period_in_name(f"{first.year}年 {file.name}")
     if named and named.kind != "year" and item.takes(named.kind):
         return named
-    around = (
-        Period.holding(first, kind) for kind in ("month", "quarter", "half", "year") if item.takes(kind)
-    )
-    return next(
-        (period for period in around if all(period.start <= a and b <= period.end for a, b in spans)), None
-    )
+    for kind in filter(item.takes, ("month", "quarter", "half", "year")):
+        period = Period.holding(first, kind)
+        if all(period.start <= start and end <= period.end for start, end in spans):
+            return period
+    return None
 
 
 def _from_root(file: SourceFile, config: CountyConfig) -> PurePosixPath:

@@ -97,11 +97,9 @@ def canonical_table(
     if "" in columns.get(counter := schema.rows.counter, ()):
         columns[counter] = _numbered(columns[counter], schema.field_named(counter), period)
     if columns != written:
-        columns |= {
-            f.name: with_fen(columns[f.name], f)
-            for f in schema.columns_of(columns)
-            if f.is_foreign_money or is_money(f)
-        }
+        for column in schema.columns_of(columns):
+            if column.is_foreign_money or is_money(column):
+                columns[column.name] = with_fen(columns[column.name], column)
     return SavedTable(columns, lines, (), written)
 
 

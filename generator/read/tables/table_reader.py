@@ -374,12 +374,9 @@ def _expected(field: Field) -> str:
 
 def _refund_hint(field: Field) -> str:
     """Return the hint that refunds belong in the ledger, for money columns of other tables."""
-    is_ledger_side = field.role in ("income", "expense")
-    return (
-        _("; reversals and refunds are written as negative amounts in the ledger")
-        if field.unit == "元" and not is_ledger_side
-        else ""
-    )
+    if field.unit != "元" or field.role in ("income", "expense"):
+        return ""
+    return _("; reversals and refunds are written as negative amounts in the ledger")
 
 
 def _pattern_help(field: Field, pattern: str) -> str:

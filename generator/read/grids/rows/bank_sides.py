@@ -48,7 +48,8 @@ def settle_sides(
     """
     block = plan.blocks[0]
     pair = [column for column in block.columns if column.field.name in (facts.sides or ())]
-    if len(pair) != 2 or not all(c.heading[:1] in "借贷" and not side_in(c.heading) for c in pair):
+    is_ambiguous = all(column.heading[:1] in "借贷" and not side_in(column.heading) for column in pair)
+    if len(pair) != 2 or not is_ambiguous:
         return None
     income = next(column for column in pair if column.field.role == "income")
     debit, credit = pair if pair[0].heading.startswith("借") else pair[::-1]
@@ -133,14 +134,23 @@ def _by_accounts(context: ReadContext, table: SheetTable, lines: Sequence[Figure
         if line.flow and line.worded is None:
             sides = (_side_of_account(context.grid.rows[line.row][index].text) for index in indexes)
             side = next(filter(None, sides), "")
-            votes.add(0 if not side else 1 if (line.flow > 0) == (side == "income") else -1)
+            votes.add(_vote(line, side))
     return votes.pop() if len(votes) == 1 else 0
+
+
+def _vote(line: FigureLine, side: str) -> int:
+    """Return 1 if a row's amount is on the ``side`` that its words suggest, -1 if not, and 0 for no side."""
+    if not side:
+        return 0
+    return 1 if (line.flow > 0) == (side == "income") else -1
 
 
 def _side_of_account(account: str) -> str:
     """Return "income" or "expense" for an account title such as 补助收入 (subsidy income), else ""."""
     match = _ACCOUNT.match(account)
-    return "" if match is None else "income" if match[1] == "收入" else "expense"
+    if match is None:
+        return ""
+    return "income" if match[1] == "收入" else "expense"
 
 
 def _by_words(lines: Sequence[FigureLine], schema: TableSchema) -> int:
@@ -155,7 +165,9 @@ def _by_words(lines: Sequence[FigureLine], schema: TableSchema) -> int:
             named = {side for word, side in schema.rows.keywords if word in line.label}
             side = named.pop() if len(named) == 1 else ""
         if side and line.flow and line.worded is None:
-            votes.append(1 if (line.flow > 0) == (side == "income") else -1)
+            votes.append(_vote(line, side))
     margin = sum(votes)
     # Require only three quarters of the rows to agree, because refunds and misread words vote the wrong way.
-    return 0 if not votes or 2 * abs(margin) < len(votes) else 1 if margin > 0 else -1
+    if not votes or 2 * abs(margin) < len(votes):
+        return 0
+    return 1 if margin > 0 else -1

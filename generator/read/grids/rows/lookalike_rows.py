@@ -18,7 +18,8 @@ def note_lookalikes(reading: TableReading) -> None:
     records = reading.rows.records
     for number, block in enumerate(reading.plan.blocks):
         read = {column.index for column in block.columns}.union(block.serials)
-        unread = [at for at in range(block.first, min(block.last + 1, reading.grid.width)) if at not in read]
+        columns = range(block.first, min(block.last + 1, reading.grid.width))
+        unread = [column for column in columns if column not in read]
         if not unread:
             continue
         seen = defaultdict[tuple[str, ...], set[tuple[str, ...]]](set)
@@ -26,7 +27,7 @@ def note_lookalikes(reading: TableReading) -> None:
             if record.block != number:
                 continue
             earlier = seen[tuple(record.cells[name] for name in names)]
-            texts = tuple(reading.grid.rows[record.row][at].text.strip() for at in unread)
+            texts = tuple(reading.grid.rows[record.row][column].text.strip() for column in unread)
             if earlier and any(texts) and texts not in earlier:
                 records[index] = replace(record, is_lookalike=True)
             earlier.add(texts)

@@ -29,27 +29,25 @@ _CHECKED = (Role.OPENING, Role.CLOSING, Role.BALANCE, Role.TOTAL)
 
 
 class LooseFigures:
-    """The numbers outside a table's data rows.
-
-    - ``lines`` are totals, to be reconciled with the rows.
-    - ``balances``, ``unknown`` numbers and amounts ``mentioned`` in notes are checked against the finished
-      table.
-    - ``table_above`` are the rows above the header that look like a separate table.
-    - ``unread`` are the cells with a number that cannot be fully parsed.
-    - ``rows`` are the rows whose numbers will be checked.
-    """
+    """The numbers outside a table's data rows. Each is kept with its row, counted from 0."""
 
     def __init__(self, context: ReadContext, answers: RowAnswers) -> None:
         self._context = context
         self.answers = answers
         self._sides = ledger_sides(context.schema)
         self._month = context.options.first_day.month if context.options.first_day else None
+        # Totals, to be reconciled with the rows.
         self.lines: list[FigureLine] = []
+        # Balances, numbers without a known meaning, and amounts that notes mention. All are checked against
+        # the finished table.
         self.balances: list[tuple[int, StatedFigure]] = []
         self.unknown: list[tuple[int, StatedFigure]] = []
         self.mentioned: list[tuple[int, StatedFigure]] = []
+        # The rows above the header that look like a separate table.
         self.table_above: list[int] = []
+        # The cells with a number that cannot be fully parsed.
         self.unread: set[tuple[int, int]] = set()
+        # The rows whose numbers will be checked.
         self.rows: set[int] = set()
 
     @property
@@ -67,9 +65,10 @@ class LooseFigures:
         """Collect the numbers above the header. Many rows of numbers are treated as a separate table."""
         grid = self._context.grid
         figures = {row: self._figures(row) for row in rows}
-        unknown = [
-            row for row in rows if any(figure.is_cell and figure.role is None for figure in figures[row])
-        ]
+        unknown = []
+        for row in rows:
+            if any(figure.is_cell and figure.role is None for figure in figures[row]):
+                unknown.append(row)
         wide = [row for row in rows if len(set(row_texts(grid, row))) > _SUMMARY_ROWS]
         wide = [row for row in wide if not any(figure.role for figure in figures[row])]
         counted = sorted({*unknown, *wide}) if len(wide) > _SUMMARY_ROWS else unknown
@@ -102,19 +101,16 @@ class LooseFigures:
         has_column_amounts = bool(line.amounts) or (
             sheet_row.record is not None and any(map(sheet_row.record.cells.get, numeric))
         )
-        if (line.day and (has_column_amounts or not line.worded)) or not (
-            line.worded or line.hint or sheet_row.problems
-        ):
+        is_dated_entry = line.day and (has_column_amounts or not line.worded)
+        may_be_summary = line.worded or line.hint or sheet_row.problems
+        if is_dated_entry or not may_be_summary:
             return False
         if self.answers.of_row(line.row, block) is Role.ENTRY:
             return False
         figures = self._figures(line.row, block)
         labelled = [figure for figure in figures if figure.role in _CHECKED and not figure.is_in_words]
-        is_beside = (
-            bool(self._sides)
-            and not has_column_amounts
-            and any(figure.is_cell and figure.label for figure in figures)
-        )
+        has_labelled_cell = any(figure.is_cell and figure.label for figure in figures)
+        is_beside = bool(self._sides) and not has_column_amounts and has_labelled_cell
         if len(labelled) > has_column_amounts or (is_beside and len(figures) == 1 and not line.day):
             self._collect(line.row, figures, ask_if_unknown=True)
             self._note_unread(line.row)
@@ -142,17 +138,17 @@ class LooseFigures:
     def _collect(self, row: int, figures: Sequence[StatedFigure], *, ask_if_unknown: bool) -> None:
         for figure in figures:
             role = self.answers.of_cell(row, figure.column) or figure.role
+            is_unplaced_cell = figure.is_cell and role in (None, *_CHECKED)
+            is_unexplained_money = role is None and figure.is_money
             if role is Role.TOTAL:
                 self.lines.append(self._total(row, figure))
             elif role in _CHECKED and self._sides:
                 self.balances.append(
                     (row, StatedFigure(figure.column, figure.label, figure.amount, role, True))
                 )
-            elif (figure.is_cell and role in (None, *_CHECKED)) or (
-                role is None and ask_if_unknown and figure.is_money
-            ):
+            elif is_unplaced_cell or (is_unexplained_money and ask_if_unknown):
                 self.unknown.append((row, figure))
-            elif role is None and figure.is_money and self._sides:
+            elif is_unexplained_money and self._sides:
                 self.mentioned.append((row, figure))
             if role in _CHECKED or (role is None and figure.is_cell and self._sides):
                 self.rows.add(row)
@@ -170,11 +166,8 @@ def _totals_in_words(line: FigureLine, figures: Sequence[StatedFigure]) -> list[
     if not (line.worded or line.hint):
         return []
     amounts = (*line.amounts.values(), line.balance)
-    return [
-        figure._replace(role=figure.role or Role.TOTAL)
-        for figure in figures
-        if figure.is_in_words and figure.amount not in amounts
-    ]
+    in_words = [figure for figure in figures if figure.is_in_words and figure.amount not in amounts]
+    return [figure._replace(role=figure.role or Role.TOTAL) for figure in in_words]
 
 
 def _begins_with_day(cells: Sequence[Cell]) -> bool:

@@ -16,6 +16,7 @@ from string import ascii_letters, digits
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.entry_mark import REMARKS, has_mark
+from generator.core.values.item import Field
 from generator.read.formats.cells.cell_parser import read_cell
 from generator.read.formats.cells.grid import Kind, column_name
 from generator.read.formats.cells.header_names import is_serial, side_in
@@ -89,9 +90,10 @@ def table_facts(context: ReadContext, closings: Sequence[Decimal], opening: Deci
     schema = context.schema
     fields = added_up(context.schema)
     is_export = context.options.keeps_plain and not context.is_record
-    is_searched = (
-        any(column.unit in ("元", "亩") or column.is_foreign_money for column in fields) and not is_export
-    )
+    has_money_or_area = any(column.unit in ("元", "亩") or column.is_foreign_money for column in fields)
+    is_searched = has_money_or_area and not is_export and not schema.rows.has_sums
+    has_waived_cells = any(field.is_waived for field in schema.fields)
+    has_remarks = any(field.name == REMARKS for field in schema.fields)
     has_recipients = bool(schema.name_of("person") or schema.name_of("count"))
     return TableFacts(
         names=tuple(column.name for column in fields),
@@ -99,12 +101,12 @@ def table_facts(context: ReadContext, closings: Sequence[Decimal], opening: Deci
         sides=ledger_sides(schema),
         opening=opening,
         closings=tuple(closings),
-        is_searched=is_searched and not schema.rows.has_sums,
+        is_searched=is_searched,
         is_opened_later=context.is_record,
-        has_waived_cells=any(field.is_waived for field in schema.fields),
+        has_waived_cells=has_waived_cells,
         is_of_payments=has_recipients and schema.name_of("amount") is not None,
         is_of_schemes=schema.name_of("count") is not None,
-        has_remarks=any(field.name == REMARKS for field in schema.fields),
+        has_remarks=has_remarks,
     )
 
 
@@ -156,11 +158,7 @@ class LineMaker:
         self._details = [
             column.field.name
             for column in columns
-            if not (
-                column.field.is_numeric or is_serial(column.field) or column.field.name == self._label_field
-            )
-            and column.field.role not in ("group", "measure", "entity")
-            and column.field.name not in ("备注", "说明")
+            if _is_detail(column.field) and column.field.name != self._label_field
         ]
         self._has_days = self._role["date"] in self._index_by_field or block.split_date is not None
         self._keywords = [word for word, _side in schema.rows.keywords]
@@ -306,9 +304,8 @@ class LineMaker:
         Letters number rows too, so English labels are all alike. Only a sum can tell a total among those.
         """
         lines = [line for line, _marks in self._marks]
-        unknown = [
-            line for line in lines if line.label and not (line.likeness or line.hint or line.is_summary)
-        ]
+        unclassified = (line for line in lines if not (line.likeness or line.hint or line.is_summary))
+        unknown = [line for line in unclassified if line.label]
         if not unknown:
             return
         stems = Counter(label.rstrip(_NUMBERING) for label in {line.label for line in lines})
@@ -470,9 +467,11 @@ class LineMaker:
             return Likeness.CELLS
         if not is_worded:
             return Likeness.NONE
-        if not self._sides and any(cells[name] for name in self._details):
-            return Likeness.WORDS
-        if self._sides and (sounds_like_payment(label) or any(word in label for word in self._keywords)):
+        if self._sides:
+            has_entry_words = sounds_like_payment(label) or any(word in label for word in self._keywords)
+        else:
+            has_entry_words = any(cells[name] for name in self._details)
+        if has_entry_words:
             return Likeness.WORDS
         if self._role["count"]:
             # In a table that counts recipients, each row is a subsidy scheme. Judge by the name, because one
@@ -484,6 +483,13 @@ class LineMaker:
         formula = self._context.grid.formulas.get((row, column), "")
         columns = _REFERENCE.findall(formula) if "!" not in formula else []
         return len(columns) > 1 and set(columns) == {column_name(column)}
+
+
+def _is_detail(field: Field) -> bool:
+    """Return whether a field describes an entry, as a type or a location does, unlike a remark."""
+    if field.is_numeric or is_serial(field):
+        return False
+    return field.role not in ("group", "measure", "entity") and field.name not in ("备注", "说明")
 
 
 def _has_digit(text: str) -> bool:

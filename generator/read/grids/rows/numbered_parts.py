@@ -57,8 +57,9 @@ def mark_numbered_parts(lines: Sequence[NumberedLine]) -> None:
         is_entry = normalise_label(breakdown.whole.number).isdigit() or bool(whole.day)
         if not (whole.figure and is_entry):
             continue
-        is_exact = len(parts) > 1 and sum(part.figure or 0 for part in parts) == whole.figure
-        is_exact = is_exact and all(part.flow * whole.flow >= 0 for part in parts)
+        sum_of_parts = sum(part.figure or 0 for part in parts)
+        is_same_side = all(part.flow * whole.flow >= 0 for part in parts)
+        is_exact = len(parts) > 1 and sum_of_parts == whole.figure and is_same_side
         if is_exact or breakdown.is_subordinate:
             for part in parts:
                 part.may_be_entry = not is_exact and part.hint is not Role.PART

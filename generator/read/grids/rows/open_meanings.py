@@ -83,13 +83,10 @@ def ask_about_openings(
         return
     lines = [row.line for row in rows if row.line is not None]
     openings = [line for line in lines if structure.roles.get(line) is Role.OPENING]
-    is_verifiable = any(
-        line.balance is not None or (structure.roles.get(line) is Role.CLOSING and line.figure is not None)
-        for line in lines
-        if line not in openings
-    )
-    if is_verifiable:
-        return
+    for line in lines:
+        is_closing = structure.roles.get(line) is Role.CLOSING and line.figure is not None
+        if (line.balance is not None or is_closing) and line not in openings:
+            return  # this later balance verifies the opening
     for row, column, amount, label, is_expense in _stated_openings(openings, loose, facts.sides[1]):
         if amount in facts.closings:
             continue
@@ -166,8 +163,9 @@ def ask_about_units(
 
 
 def _names_row(note: str, labels: Collection[str]) -> bool:
-    is_named = _ROW_NUMBER.search(note) or any(len(label) > 1 and label in note for label in labels)
-    return bool(is_named) and not is_usual_note(note)
+    quotes_label = any(len(label) > 1 and label in note for label in labels)
+    is_named = quotes_label or _ROW_NUMBER.search(note) is not None
+    return is_named and not is_usual_note(note)
 
 
 def ask_below_notes(
@@ -189,7 +187,8 @@ def ask_below_notes(
         if line is None and sheet_row.kind in (RowKind.NOTE, RowKind.CAPTION):
             text = whole_row_text(grid, sheet_row.row)
             sets_rows_apart = says_unpaid(context.schema, text) or bool(POINTS_DOWN.search(text))
-            if has_entries and (sets_rows_apart or (note is None and sheet_row.kind is RowKind.NOTE)):
+            is_first_note = note is None and sheet_row.kind is RowKind.NOTE
+            if has_entries and (sets_rows_apart or is_first_note):
                 note = sheet_row.row
                 ends_page = not sets_rows_apart
         elif line is not None and line not in structure.roles:

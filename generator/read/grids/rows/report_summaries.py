@@ -57,6 +57,13 @@ def doubt_facts(role: Role, amount: Decimal, cell: str) -> dict[str, Any]:
     }
 
 
+def _reason_for_balance(balance: Decimal | None) -> str:
+    """Return why a row that has at most a balance is skipped, with a placeholder for the row's label."""
+    if balance is None:
+        return _("{word}: no figures")
+    return _("{word}: used to check the closing balance")
+
+
 class Summaries:
     """Reports on the summary rows of one table."""
 
@@ -104,11 +111,7 @@ class Summaries:
         if role is Role.PART:
             why = _("a part that the row above already includes")
         elif role is Role.CLOSING:
-            why = (
-                _("{word}: used to check the closing balance")
-                if balance is not None
-                else _("{word}: no figures")
-            )
+            why = _reason_for_balance(balance)
             stated = {}
         elif line in self._totals.missed:
             why = self._report_total(line, word, block)
@@ -121,11 +124,7 @@ class Summaries:
                 else _("{word}: checked, matches the rows above")
             )
         elif not line.amounts:
-            why = (
-                _("{word}: used to check the closing balance")
-                if balance is not None
-                else _("{word}: no figures")
-            )
+            why = _reason_for_balance(balance)
         else:
             why = (
                 _("left out at your request")

@@ -129,7 +129,8 @@ def _settle_block(
                 continue
             is_below = sheet_row.row > last
             # A running balance may be a formula, which would not reveal an entry whose amount was forgotten.
-            is_proved = has_opening and (has_closing or (has_balances and is_below))
+            has_final_balance = has_closing or (has_balances and is_below)
+            is_proved = has_opening and has_final_balance
             _skip_text_row(context, sheet_row, block, loose, is_below=is_below, is_proved=is_proved)
             continue
         role = structure.roles.get(line, Role.ENTRY)
@@ -164,7 +165,9 @@ def _has_checked_closing(structure: Structure) -> bool:
 def _note_divider(context: ReadContext, line: FigureLine, structure: Structure) -> None:
     """Record a ledger's total or balance row and, for a correct monthly total, the rows that it adds up."""
     run = structure.totals.fitting.get(line)
-    counted = [entry.row for entry in run.terms()] if run and "月" in line.label else []
+    counted = []
+    if run and "月" in line.label:
+        counted = [entry.row for entry in run.terms()]
     context.reading.dividers.append(Divider(line.row, line.block, line.label, counted))
 
 
@@ -235,7 +238,8 @@ def _skip_text_row(
     row = sheet_row.row
     kind = sheet_row.kind
     cells = grid.rows[row]
-    is_remark = (is_below and is_sentence(cells)) or (is_proved and _is_only_words(context, row))
+    is_closing_sentence = is_below and is_sentence(cells)
+    is_remark = is_closing_sentence or (is_proved and _is_only_words(context, row))
     if kind is RowKind.FOOTER:
         reading.footer = reading.footer.over(read_footer(row_texts(grid, row), context.options.year))
         context.skip(
@@ -293,17 +297,20 @@ def _is_bare_total(cells: Sequence[Cell]) -> bool:
 def _note_last_page(context: ReadContext, rows: Sequence[SheetRow]) -> None:
     """Record that pages are missing if the table ends with "carried to next page" or "page 1 of 2"."""
     figures = [row for row in rows if row.line is not None]
-    pages = [
-        (sheet_row.row, match)
-        for sheet_row in rows
-        if sheet_row.kind is RowKind.PAGE
-        and (match := _PAGES.search(whole_row_text(context.grid, sheet_row.row)))
-    ]
     last = figures[-1].line if figures else None
-    if last is not None and last.worded is Role.CARRIED and re.search("[次下]页", last.label):
+    if last is None:
+        return
+    if last.worded is Role.CARRIED and re.search("[次下]页", last.label):
         context.reading.ends_early = last.row
-    elif pages and int(pages[-1][1][1]) < int(pages[-1][1][2]) and last and last.row < pages[-1][0]:
-        context.reading.ends_early = pages[-1][0]
+        return
+    for sheet_row in reversed(rows):
+        if sheet_row.kind is not RowKind.PAGE:
+            continue
+        if match := _PAGES.search(whole_row_text(context.grid, sheet_row.row)):
+            page, page_count = map(int, match.groups())
+            if page < page_count and last.row < sheet_row.row:
+                context.reading.ends_early = sheet_row.row
+            return
 
 
 def _report_rounded(context: ReadContext, block: TableBlock, rows: Sequence[int]) -> None:

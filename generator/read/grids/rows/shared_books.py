@@ -33,15 +33,11 @@ def book_rows(table: Table) -> list[FlowRow]:
         table.values.get(schema.name_of(role) or "", [None] * len(table))
         for role in ("income", "expense", "balance", "category")
     )
-    return [
-        FlowRow(
-            series,
-            (income[row] or ZERO) - (expense[row] or ZERO),
-            balance[row],
-            category[row] in schema.rows.openings,
-        )
-        for row, series in enumerate(table.keys([field.name for field in schema.book_fields]))
-    ]
+    rows = []
+    for row, series in enumerate(table.keys([field.name for field in schema.book_fields])):
+        flow = (income[row] or ZERO) - (expense[row] or ZERO)
+        rows.append(FlowRow(series, flow, balance[row], category[row] in schema.rows.openings))
+    return rows
 
 
 def shared_books(
@@ -70,10 +66,10 @@ def shared_books(
     if earlier is not None and not earlier and len(books) == len(openings) == 1:
         # A first ledger with one opening balance is one book, and not that of the owner in its first row.
         others = [name for name in names if name not in books and name not in hosts]
-        if others and all(
-            _has_own_name(other_book, fields) and _says_as_much(other_book, openings[0])
-            for other_book in others
-        ):
+        are_all_named = all(
+            _has_own_name(book, fields) and _says_as_much(book, openings[0]) for book in others
+        )
+        if others and are_all_named:
             return _named(hosts | dict.fromkeys(others, openings[0]), fields, (), ())
     hosts = {series: host for series, host in hosts.items() if _says_as_much(series, host)}
     return _named(hosts, fields, opened, earlier or ())
@@ -154,7 +150,9 @@ def _named(
     for host, group in members.items():
         stated = host if host in opened else next((book for book in group if book in earlier), None)
         common = tuple(map(_common_name, fields, zip(*group, strict=True)))
-        book = tuple(name or other for name, other in zip(stated or common, common, strict=True))
+        book = common
+        if stated:
+            book = tuple(name or shared_name for name, shared_name in zip(stated, common, strict=True))
         renamed |= {series: book for series in group if series != book}
     return renamed
 

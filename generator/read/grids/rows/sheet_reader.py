@@ -87,7 +87,7 @@ def read_rows_of(
     context = replace(
         context,
         unit_rows=unit_rows,
-        has_open_columns=any(r.finding.is_error for r in plan.findings),
+        has_open_columns=any(cell_finding.finding.is_error for cell_finding in plan.findings),
         is_record=given.is_record,
         has_own_heading=has_own_heading(grid, table, schema),
         heading_width=max(grid.widths[table.heading.row :][: table.heading.depth], default=0),
@@ -98,7 +98,8 @@ def read_rows_of(
     if facts.sides and len(plan.blocks) == 1:
         is_in_order = context.is_record and context.has_own_heading
         voucher = context.schema.name_of("voucher") or ""
-        vouchers = [text for row in rows if row.record and (text := row.record.cells.get(voucher))]
+        voucher_cells = [row.record.cells.get(voucher) for row in rows if row.record]
+        vouchers = list(filter(None, voucher_cells))
         table_rows.is_backwards = not is_in_order and runs_backwards(lines, facts, vouchers)
         in_order = lines[::-1] if table_rows.is_backwards else lines
         if swapped := settle_sides(context, table, plan, in_order, facts, answers):
@@ -185,8 +186,12 @@ def _join_shared_books(
             book_rows.append(FlowRow(line.series, line.flow, line.balance, is_opening))
     if earlier is not None:
         # The names that the sheet omits are filled in later.
-        is_stated = [any(line.series[at] for line in lines) for at in range(len(fields))]
-        earlier = {tuple(name if is_stated[at] else "" for at, name in enumerate(book)) for book in earlier}
+        is_stated = [any(line.series[index] for line in lines) for index in range(len(fields))]
+        earlier_as_stated = set()
+        for earlier_book in earlier:
+            names = (name if is_stated[index] else "" for index, name in enumerate(earlier_book))
+            earlier_as_stated.add(tuple(names))
+        earlier = earlier_as_stated
     shared = shared_books(book_rows, fields, earlier)
     for row in rows:
         if row.line and row.record and (book := shared.get(row.line.series)):

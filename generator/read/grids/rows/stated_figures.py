@@ -86,7 +86,8 @@ def stated_figures(
             continue
         before = label
         label = normalise_label(cell.text)
-        if (match := _IN_WORDS.search(label)) and (amount := read_sum(match[0])) is not None:
+        match = _IN_WORDS.search(label)
+        if match and (amount := read_sum(match[0])) is not None:
             words = _LABEL_SUFFIX.sub("", label[: match.start()] or before)
             role = _role(words, month) if words else Role.TOTAL
             yield StatedFigure(column, words, amount, role, is_cell=False, is_in_words=True)
@@ -166,7 +167,9 @@ def stated_entries(cells: Sequence[Cell]) -> Iterator[tuple[int, str, int]]:
 
 def _amount(text: str, factor: Decimal) -> Decimal | None:
     amount = read_amount(text.strip())
-    return None if amount is None else amount.number if amount.has_unit else amount.number * factor
+    if amount is None:
+        return None
+    return amount.number if amount.has_unit else amount.number * factor
 
 
 def _role(label: str, month: int | None) -> Role | None:

@@ -63,7 +63,7 @@ def row_kinds_of(
             has_ended = True
         elif has_ended and _is_unused(context, block, row, filled):
             kinds[row] = RowKind.NUMBERED
-        elif has_balances and (closing_word(cells) or (len(filled) > 1 and caption_side(cells))):
+        elif has_balances and _is_ledger_summary(cells, len(filled)):
             kinds[row] = RowKind.TOTAL
         else:
             kinds[row] = role_of(cells, len(block.columns), context.schema.rows.kept_totals)
@@ -75,12 +75,19 @@ def row_kinds_of(
             kinds[row] = RowKind.RECORD
     kinds |= _foot_of(context, block, kinds)
     counted = (RowKind.RECORD, RowKind.LONE, RowKind.NOTE)
-    if not context.is_record and all(
-        kind not in counted or says_nothing(_besides_serials(context, block, row))
-        for row, kind in kinds.items()
-    ):
-        kinds = {row: RowKind.NOTHING if kind in counted else kind for row, kind in kinds.items()}
+    if context.is_record:
+        return kinds
+    counted_rows = [row for row, kind in kinds.items() if kind in counted]
+    if all(says_nothing(_besides_serials(context, block, row)) for row in counted_rows):
+        kinds |= dict.fromkeys(counted_rows, RowKind.NOTHING)
     return kinds
+
+
+def _is_ledger_summary(cells: Sequence[Cell], filled_count: int) -> bool:
+    """Return whether a row is a closing balance, or a heading such as 一、收入 with its section's sum."""
+    if closing_word(cells):
+        return True
+    return filled_count > 1 and bool(caption_side(cells))
 
 
 def _is_end_of_form(context: ReadContext, block: TableBlock, row: int, filled: set[int]) -> bool:
@@ -160,26 +167,24 @@ def _foot_of(context: ReadContext, block: TableBlock, kinds: dict[int, RowKind])
     if not last:
         return {}
     below_total = dict.fromkeys(_texts_below_total(context, block, kinds, last), RowKind.FOOTER)
-    names = [
-        c.index for c in block.columns if (c.field.is_required or c.field.is_waived) and is_free_text(c.field)
-    ]
+    expected = [column for column in block.columns if column.field.is_required or column.field.is_waived]
+    names = [column.index for column in expected if is_free_text(column.field)]
     for index, row in enumerate(last):
         texts = _texts(context, block, row)
         words = [text for text in texts if not _DAY.fullmatch(text)]
         # A lone text is an incomplete data row only if it is in a required text column, such as the name.
-        is_named = any(not context.grid.rows[row][at].is_blank for at in names) and texts[0][-1:] != "。"
-        is_set_off = kinds.get(row - 1) is RowKind.BLANK
-        is_note = (
-            context.is_record
-            and len(texts) == 1
-            and (is_set_off or not (is_named or texts[0][:1].isdecimal()))
+        is_named = (
+            any(not context.grid.rows[row][column].is_blank for column in names) and texts[0][-1:] != "。"
         )
+        is_set_off = kinds.get(row - 1) is RowKind.BLANK
+        may_be_entry = is_named or texts[0][:1].isdecimal()
+        is_note = context.is_record and len(texts) == 1 and (is_set_off or not may_be_entry)
         is_signed = is_unshown_heading(texts[0]) or (words and all(map(SIGNATURE.fullmatch, words)))
         is_form = len(texts) > 1 and all(map(_is_filled_in_label, texts))
         if is_note or is_signed or is_form or (context.is_record and _LABEL.match(texts[0])):
-            foot = {RowKind.RECORD: RowKind.FOOTER} | (
-                {RowKind.LONE: RowKind.NOTE} if context.is_record else {}
-            )
+            foot = {RowKind.RECORD: RowKind.FOOTER}
+            if context.is_record:
+                foot[RowKind.LONE] = RowKind.NOTE
             return below_total | {row: foot.get(kinds[row], kinds[row]) for row in last[index:]}
     return below_total
 
@@ -206,7 +211,9 @@ def _texts_below_total(
     text_rows = []
     for row in last:
         cells = context.grid.rows[row]
-        amounts = (normalise_label(cells[c.index].text) for c in block.columns if c.field.is_numeric)
+        amounts = (
+            normalise_label(cells[column.index].text) for column in block.columns if column.field.is_numeric
+        )
         # An unreadable amount must still be reported. A text such as "Posted: 5 December" is not one.
         has_amount = any(text and not _LABEL.match(text) for text in amounts)
         if row > totals[-1] and kinds[row] is RowKind.RECORD and not has_amount:
