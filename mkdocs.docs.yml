@@ -36,7 +36,6 @@ nav:
       - Getting started:
           - start/installation.md
           - start/tutorial.md
-          - start/overview.md
       - The four subjects:
           - subjects/finances.md
           - subjects/subsidies.md
@@ -51,29 +50,26 @@ nav:
           - guides/new-item.md
           - guides/theming.md
           - guides/hosting.md
-          - guides/branch-protection.md
-          - guides/bucket.md
           - guides/personal-data.md
           - guides/server.md
           - guides/troubleshooting.md
           - guides/upgrading.md
+          - guides/upgrading-older.md
       - Reference:
           - reference/files.md
           - reference/settings.md
           - reference/schemas.md
           - reference/corrections.md
           - reference/flags.md
-          - reference/pictures.md
           - reference/commands.md
           - reference/findings.md
           - reference/python.md
-          - reference/glossary.md
       - Internals:
           - internals/architecture.md
-          - internals/developers.md
           - internals/performance.md
   - 中文:
       - zh/index.md
+      - zh/limits.md
       - 入门:
           - zh/start/installation.md
           - zh/start/tutorial.md
@@ -91,7 +87,7 @@ nav:
           - zh/guides/new-item.md
           - zh/guides/theming.md
           - zh/guides/hosting.md
-          - zh/guides/bucket.md
+          - zh/guides/personal-data.md
           - zh/guides/server.md
           - zh/guides/troubleshooting.md
       - 参考:
@@ -100,6 +96,5 @@ nav:
           - zh/reference/schemas.md
           - zh/reference/corrections.md
           - zh/reference/flags.md
-          - zh/reference/pictures.md
           - zh/reference/commands.md
           - zh/reference/findings.md

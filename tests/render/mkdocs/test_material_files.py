@@ -17,7 +17,7 @@ pytestmark = pytest.mark.slow
 
 MATERIAL = distribution("mkdocs-material")
 TEMPLATES = Path(str(MATERIAL.locate_file("material/templates"))).resolve()
-GUIDE = text_of("internals/developers")
+GUIDE = text_of("internals/architecture")
 SECTION = GUIDE.partition("\n## MkDocs and Material\n")[2].partition("\n## ")[0]
 WITHOUT_PLUGIN = {"assets/stylesheets/palette.*.min.css", "assets/images/favicon.png"}
 SETTINGS = """site_name: Example

@@ -4,14 +4,12 @@ from __future__ import annotations
 
 import json
 import re
-import shutil
 from pathlib import Path
 
 import pytest
 
 from generator.read.registers.mapping_file import read_mappings
 from tests.support.build.light import build
-from tests.support.chinese_sample import remove_english
 from tests.support.counties import changed, sample_config, written
 from tests.support.english_county import VILLAGE, EnglishCounty
 from tests.support.git.recording import Records
@@ -47,18 +45,6 @@ RUN_PAGES = {
 def runnable(page: str) -> list[Block]:
     """Return the blocks of a page that somebody would type or write."""
     return [block for block in blocks_of(page) if block.language in ("sh", "yaml") and not block.is_excused]
-
-
-def leave_one_village(county: Path) -> None:
-    """Take away what nobody reads about: one village with its ledgers is built in a tenth of the time."""
-    for folder in ("content", "content_private"):
-        shutil.rmtree(county / folder / "baiyun")
-        shutil.rmtree(county / folder / "qingxi/zhuyuan")
-        shutil.rmtree(county / folder / "yunling")
-    remove_english(county)
-    for other in (county / "content/qingxi/qingshi").iterdir():
-        if other.is_dir() and other.name != "finance":
-            shutil.rmtree(other)
 
 
 @pytest.fixture
@@ -148,26 +134,17 @@ def test_the_example_of_an_answer_says_what_the_page_tells(tmp_path: Path):
 
 
 @pytest.mark.soak
-def test_the_schema_author_s_page_is_true(tmp_path: Path):
+def test_the_chinese_guide_to_items_is_true(tmp_path: Path):
     reader = Reader(tmp_path)
-    founding, *others = runnable("zh/guides/new-item")
-    reader.follow(founding)
-    leave_one_village(reader.folder)
 
-    for block in others:
+    for block in runnable("zh/guides/new-item"):
         reader.follow(block)
 
-    site = tmp_path / "demo" / "site"
-    assert "180元" in (site / "qingshi/water/2026-09/index.html").read_text(encoding="utf-8")
-    assert "集体供水" in (site / "dictionary/water/index.html").read_text(encoding="utf-8")
-    slip = next(
-        block for block in blocks_of("zh/guides/new-item") if block.language == "text"
-    ).text.partition("：")[2]
-    table = tmp_path / "demo/content/qingxi/qingshi/water/2026-09.csv"
-    table.write_text(table.read_text(encoding="utf-8").replace(",95,", ",96,"), encoding="utf-8")
-    wrong = reader.run("cunwu check content/qingxi/qingshi/water")
-    assert wrong.returncode == 1
-    assert slip.strip() in wrong.stdout
+    page = (reader.folder / "site/qingshi/water/2026-09/index.html").read_text("utf-8")
+    assert "集体供水" in page
+    assert "114.00" in page
+    changed(reader.folder, "content/qingxi/qingshi/water/2026-09.csv", ("114.00", "141.00"))
+    assert reader.run("cunwu check content/qingxi/qingshi/water").returncode == 1
 
 
 @pytest.mark.soak

@@ -69,6 +69,6 @@ def test_a_library_that_does_not_load_is_reported(models: Path, monkeypatch: pyt
 
 
 def test_the_manual_gives_the_digests_that_are_compared():
-    page = (Path(__file__).parents[4] / "docs/reference/pictures.md").read_text("utf-8")
+    page = (Path(__file__).parents[4] / "docs/guides/personal-data.md").read_text("utf-8")
 
     assert all(digest in page for digest in reader.KNOWN_MODELS.values())
