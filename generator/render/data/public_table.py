@@ -5,7 +5,6 @@ A list is "on display" during its public notice period; it is "closed" when only
 
 from __future__ import annotations
 
-import dataclasses
 from collections.abc import Mapping
 from decimal import Decimal
 from typing import NamedTuple
@@ -46,8 +45,8 @@ class Totals(NamedTuple):
 
     rows: int
     sums: Mapping[str, Decimal]
-    standard: Mapping[str, Decimal] = dataclasses.field(default_factory=dict)
-    groups: Mapping[str, Decimal] = dataclasses.field(default_factory=dict)
+    standard: Mapping[str, Decimal] = {}
+    groups: Mapping[str, Decimal] = {}
 
 
 @per_village

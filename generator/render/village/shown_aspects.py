@@ -6,7 +6,6 @@ The fingerprint consists of named "aspects", such as a page's money totals or a 
 
 from __future__ import annotations
 
-import dataclasses
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
@@ -86,7 +85,7 @@ class CountyAppearance(NamedTuple):
     templates: tuple[tuple[str, str], ...] = ()
     built_in: str = ""
     own_schemas: tuple[str, ...] = ()
-    values: SettingValues = dataclasses.field(default_factory=dict)
+    values: SettingValues = {}
 
 
 class _TemplateEffect(NamedTuple):
