@@ -1,4 +1,4 @@
-"""The lead of the page of an amendment to village rules."""
+"""The lead answer on the page of an amendment to village rules."""
 
 from __future__ import annotations
 

@@ -1,7 +1,6 @@
-"""A statement: a fact with its scope, date and doubts, worded as the answer to a villager's question.
+"""An answer to a villager's question: a fact with its scope, date and doubts.
 
-It is a tuple, since a village makes and copies hundreds.
-
+``Answer`` is a named tuple for speed, because each village creates and copies hundreds of them.
 Code that prints any form of the fact must also print its ``remarks``.
 """
 
@@ -39,7 +38,7 @@ class Doubt(str):
 
 
 def is_note(remark: str) -> bool:
-    """Return whether a remark may give way to a more important one."""
+    """Return whether a remark is a plain note, which is dropped if the answer already has one."""
     return not isinstance(remark, (Doubt, Omission))
 
 
@@ -87,43 +86,43 @@ class SearchTerms(NamedTuple):
 
 
 class Answer(NamedTuple):
-    """What the records say to one question, in the language of the page."""
+    """The records' answer to one question, in the language of the page."""
 
     item: str
     # Unique within the item.
     name: str
-    # The ways in which people ask. The first is fit to be printed.
+    # The ways in which people ask the question. The first one is fit to be printed.
     asked: tuple[str, ...]
-    # The sentence stands alone, with its unit and its span of time. It takes no name from a list of persons.
+    # Can be read alone, because it has its unit and its time. It never takes a name from a list of persons.
     sentence: str
-    # The name of the time that runs from ``start`` to ``end``.
+    # The time from ``start`` to ``end``, in words.
     span: str
     start: date
     end: date
-    # The table and its date, and its page below the output folder.
+    # The title and date of the table that the answer comes from.
     source: str
+    # The page of that table, relative to the output folder.
     url: str
-    # These three are set if the answer has one main figure.
+    # The main figure, if the answer has one.
     heading: str = ""
     value: Decimal | None = None
     unit: str = ""
-    # The parts of the figure, and their title.
+    # The parts of the answer, such as the largest payments, and their title.
     lines_title: str = ""
     lines: tuple[AnswerLine, ...] = ()
-    # Every ``Doubt`` and ``Omission``, and at most one note, such as that the figure is replaced. The newest
-    # balance also has its ``BalanceNotices`` here. Any form of the fact must be printed with these.
+    # Every ``Doubt`` and ``Omission``, and at most one note. The newest balance has its ``BalanceNotices`` too.
     remarks: tuple[str, ...] = ()
-    # If this is set, the ``lines`` stay out of pictures and shared texts.
+    # If true, the lines stay out of pictures and shared texts.
     may_name_persons: bool = False
-    # Its lines are spending or debt, and are drawn in that colour.
+    # The lines are spending or debt, and are drawn in that colour.
     is_outgoing: bool = False
-    # The further figures.
+    # Further sentences with other figures.
     details: tuple[str, ...] = ()
-    # Why a year is not compared with the one before; search tells it to whoever asks for that.
+    # Why a year is not compared with the one before. Search shows this when asked for the comparison.
     uncompared: str = ""
-    # What a card prints of the sentence; None for all of it, and for nothing beside a main figure.
+    # The part of the sentence that a card prints. None means all of it, or nothing if there is a main figure.
     brief: str | None = None
-    # The page's rows say what its lines do, so these are only shared and spoken.
+    # The page's rows repeat the lines, so the lines are only shared and spoken.
     is_listed: bool = False
     # Each of the ``details`` that a schema declares, with its declaration.
     declared: tuple[tuple[str, Sentence], ...] = ()

@@ -82,9 +82,8 @@ class AnswerRows:
     def is_comparable(self, other: Resource) -> bool:
         """Return whether another table is public, has the same columns, and can be added up."""
         item = self._resource.item
-        has_same_columns = other.item is item or (other.item.schema, other.item.parts) == (
-            item.schema,
-            item.parts,
+        has_same_columns = other.item is item or (
+            other.item.schema == item.schema and other.item.parts == item.parts
         )
         is_doubtful = has_no_reliable_sum(other)
         return other.path in self._village.tables and has_same_columns and not is_doubtful

@@ -1,4 +1,4 @@
-"""Chooses the tables that a village's yearly sums count: its ledgers, or statements that have more."""
+"""Chooses the tables that a village's yearly sums count: its ledgers, or statements that cover more."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def _counted_books(village_data: VillageData, ledger: str) -> Coverage:
     ledgers = money_tables(village_data, ledger)
     statements = money_tables(village_data, STATEMENTS)
     stated = counted_once(
-        [statement for statement in statements if _tells_more(village_data, statement, ledgers)]
+        [statement for statement in statements if _covers_more(village_data, statement, ledgers)]
     )
     rest = [
         resource
@@ -46,15 +46,15 @@ def _counted_books(village_data: VillageData, ledger: str) -> Coverage:
 
 def money_tables(village_data: VillageData, item: str) -> list[Resource]:
     """Return an item's public tables of money, including those that are held back."""
-    return [
-        table
-        for table in village_data.items.get(item, ())
-        if table.is_held_back or table.path in village_data.summaries
-        if not table.item.is_private and money_factor(unit_of(table))
-    ]
+    tables = []
+    for table in village_data.items.get(item, ()):
+        is_listed = table.is_held_back or table.path in village_data.summaries
+        if is_listed and not table.item.is_private and money_factor(unit_of(table)):
+            tables.append(table)
+    return tables
 
 
-def _tells_more(village_data: VillageData, statement: Resource, ledgers: Sequence[Resource]) -> bool:
+def _covers_more(village_data: VillageData, statement: Resource, ledgers: Sequence[Resource]) -> bool:
     """Return whether a statement has all that the ledgers of its days have, and a month that they lack."""
     year = statement.period.end.year
     if not statement.item.ledger and any(ledger.period.end.year == year for ledger in ledgers):

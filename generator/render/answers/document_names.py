@@ -1,4 +1,4 @@
-"""Says whose a period's document is, lest one group's plan pass for the village's."""
+"""Names the owner of a period's document, so that one group's plan is not taken for the village's."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from generator.render.data.village_data import VillageData
 
 
 def document_name(village_data: VillageData, resource: Resource) -> str:
-    """Return the words that tell a public document from its period's others, or name its group; else ""."""
+    """Return the words that distinguish a document from its period's others, or name its group; or ""."""
     if own_name := _own_name(village_data, resource):
         return own_name
     title = _names(resource)[0] if is_part(resource) and _is_public(village_data, resource) else ""
@@ -18,7 +18,7 @@ def document_name(village_data: VillageData, resource: Resource) -> str:
 
 
 def document_span(village_data: VillageData, span: str, resource: Resource) -> str:
-    """Return a span of time, with whose or which of its period's files is meant."""
+    """Return a span of time, followed by the document's owner or by which of the period's files it is."""
     own_name = "" if resource.owner and not _is_of_group(resource) else _own_name(village_data, resource)
     return with_term(span, own_name) if own_name else part_span(span, resource)
 
@@ -58,7 +58,7 @@ def _is_of_group(document: Resource) -> bool:
 
 
 def _names(document: Resource) -> tuple[str, str]:
-    """Return a document's own title, and its group if it has but one."""
+    """Return a document's title, and its group if it has only one."""
     titles = document.table.values.get(document.table.schema.name_of("lead") or "", ())
     tables = (document.table, *document.parts.values())
     groups = {

@@ -34,7 +34,7 @@ def day_of(document: Resource) -> date:
 
 
 def announced_days(document: Resource) -> list[date]:
-    """Return the days of which a public document's head reminds."""
+    """Return the dates in a public document's head for which its item declares reminders."""
     columns = (reminder.column for reminder in document.item.reminders if not reminder.part)
     return [cell for name in columns for cell in document.table.values.get(name, ()) if cell]
 
@@ -73,12 +73,14 @@ def changed_by(village_data: VillageData, document: Resource) -> list[Resource]:
     """Return the records that a public document says it changes."""
     is_public = document.item.is_document and document.path in village_data.tables
     cell = head_cell(document, "changes") if is_public else None
-    return [
-        resource
-        for item, _slash, stem in (name.partition("/") for name in split_cell(cell or ""))
-        for resource in village_data.items.get(item, ())
-        if resource.stem == stem.partition(".")[0] and resource.path != document.path
-    ]
+    changed = []
+    for name in split_cell(cell or ""):
+        item, _slash, file_name = name.partition("/")
+        stem = file_name.partition(".")[0]
+        for resource in village_data.items.get(item, ()):
+            if resource.stem == stem and resource.path != document.path:
+                changed.append(resource)
+    return changed
 
 
 def changes_of(village_data: VillageData, resource: Resource) -> list[Resource]:
@@ -130,10 +132,13 @@ def title_notes(village_data: VillageData, resource: Resource) -> list[str]:
     if resource.path not in village_data.tables:
         return []
     is_short = any(finding.code in SHORT_VOTES for finding in resource.findings)
-    vote = rejection_of(resource) or (
-        _("a vote lacked a quorum or enough votes in favour") if is_short else ""
-    )
-    return list(filter(None, (vote, _("since changed") if changes_of(village_data, resource) else "")))
+    vote = rejection_of(resource)
+    if not vote and is_short:
+        vote = _("a vote lacked a quorum or enough votes in favour")
+    notes = [vote] if vote else []
+    if changes_of(village_data, resource):
+        notes.append(_("since changed"))
+    return notes
 
 
 def public_books(village_data: VillageData) -> Books:
@@ -153,5 +158,5 @@ def meetings_named(village_data: VillageData, cell: str, near: date) -> list[Res
 
 
 def meeting_title(village_data: VillageData, meeting: Resource) -> str:
-    """Return how a row cites a meeting; one that failed or was changed must not pass for its approval."""
+    """Return a meeting's title for a row that cites it, with a note if its vote failed or it was changed."""
     return qualified(dated_title(meeting), title_notes(village_data, meeting))

@@ -87,10 +87,12 @@ def _edition_status(village_data: VillageData, resource: Resource) -> EditionSta
     rivals = tuple(record for record in in_force if record.path != resource.path)
     is_in_force = len(rivals) < len(in_force)
     newer = [] if is_in_force else latest([record for record in effective if precedes(resource, record)])
+    former = before[0] if len(before) == 1 else None
+    later = tuple(record for record in others if _may_follow(record, resource))
     return EditionStatus(
         text,
-        former=before[0] if len(before) == 1 else None,
-        later=tuple(record for record in others if _may_follow(record, resource)),
+        former=former,
+        later=later,
         replaced_by=next(iter(newer), None),
         is_coming=not _has_begun(village_data, resource),
         amended=amended_rules(village_data, text),

@@ -1,6 +1,6 @@
 """Chooses the rows that a declared sentence is about, and computes its figures from them.
 
-What the cells do not prove is None, and the sentence that needs it is not said.
+A figure that the cells do not prove is None, and the sentence that needs it is left out.
 """
 
 from __future__ import annotations
@@ -161,7 +161,7 @@ def _tally(field: Field, filled: list[Any], counts: str) -> Figure:
         words = [translate_term(cell) for cell in filled]
     tally = Counter(words).most_common()
     part = _("{word} ({number})")
-    parts = [part.format(word=word, count=number(n, counts).text, number=n) for word, n in tally]
+    parts = [part.format(word=word, count=number(times, counts).text, number=times) for word, times in tally]
     return Figure(join_phrases(parts))
 
 
@@ -212,7 +212,8 @@ def _may_be_per_head(rows: Rows) -> bool:
 
 def _mixed_money(rows: Rows, cells: Sequence[Any]) -> list[Decimal]:
     """Return the filled cells in 元 if their rows have several units, all of money; else none."""
-    factors = [money_factor(unit or "") or 0 for unit in rows.cells(rows.schema.name_of("measure") or "")]
+    units = rows.cells(rows.schema.name_of("measure") or "")
+    factors = [money_factor(unit or "") or 0 for unit in units]
     if len(set(factors)) < 2 or not all(factors):
         return []
     return [cell * factor for cell, factor in zip(cells, factors, strict=True) if cell is not None]

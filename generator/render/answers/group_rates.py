@@ -19,8 +19,10 @@ def group_rates(
         return
     for row in table.records():
         is_common = row[rule.shares] is not None and row[rule.shares] * common == row[rule.amount]
-        stated = row[rule.rate]
-        yield str(row[rule.name] or ""), common if stated is None and is_common else stated
+        rate = row[rule.rate]
+        if rate is None and is_common:
+            rate = common
+        yield str(row[rule.name] or ""), rate
 
 
 def group_average(resource: Resource, rule: GroupRates, group: str) -> Decimal | None:
@@ -50,5 +52,5 @@ def averaged_column(resource: Resource) -> str:
 
 
 def as_average(text: str) -> str:
-    """Return a text that ends in such a rate, with the warning that it is nobody's own."""
+    """Return a text that ends in a plan's rate, with the warning that the rate is only an average."""
     return _("{text} (an average; the groups differ)").format(text=text)

@@ -27,14 +27,16 @@ def guide_answers(village_data: VillageData) -> Iterator[Answer]:
         for service in view.services:
             facts = join_statements(f"{label}{_(': ')}{text}" for label, text in service.facts)
             lines.append(AnswerLine(service.title, note=facts, url=service.source.url))
+        start = max(article.valid_from for article in entry.articles)
+        end = min(article.valid_to or date.max for article in entry.articles)
         yield Answer(
             item=entry.item,
             name=f"guide/{name}",
             asked=(view.question, *entry.guide.asked[1:]),
             sentence=reduce(join_sentences, view.sentences),
             span="",
-            start=max(article.valid_from for article in entry.articles),
-            end=min(article.valid_to or date.max for article in entry.articles),
+            start=start,
+            end=end,
             source=view.basis,
             url=guide_url(village_data, entry),
             lines=tuple(lines),

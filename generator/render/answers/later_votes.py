@@ -20,11 +20,18 @@ def later_votes(village_data: VillageData, resource: Resource) -> Iterator[str]:
     if not resource.is_held_back and may_elect_other_body(resource):
         return
     item = resource.item
-    name = item.name if item.layout == _ELECTION else _ELECTION if item.name == _ROSTER else ""
-    votes = (
-        record for record in village_data.items.get(name, ()) if village_data.has_come(record.period.start)
-    )
-    if later := [vote for vote in votes if vote.period.start > resource.period.end and _changes(vote)]:
+    if item.layout == _ELECTION:
+        name = item.name
+    elif item.name == _ROSTER:
+        name = _ELECTION
+    else:
+        return
+    later = []
+    for vote in village_data.items.get(name, ()):
+        start = vote.period.start
+        if village_data.has_come(start) and start > resource.period.end and _changes(vote):
+            later.append(vote)
+    if later:
         yield _("For later changes see “{records}”.").format(records=record_name(later[-1]))
 
 

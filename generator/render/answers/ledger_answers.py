@@ -53,7 +53,7 @@ _CASH = stored_word("现金", "Cash")
 
 
 def _last_day(village_data: VillageData, resources: Sequence[Resource]) -> date | None:
-    # One book that was finished does not finish the others.
+    # If only some books are finished, their dates do not count for the others.
     short = [resource for resource in resources if not village_data.is_whole(resource)]
     if 0 < len(short) < len(resources):
         return max(filter(None, (covered_until(resource, date.min) for resource in resources)), default=None)
@@ -95,7 +95,10 @@ def _period_wording(village_data: VillageData, *resources: Resource) -> LedgerWo
     when = period.title
     if period.kind == "month":
         now = village_data.now("month")
-        when = _("this month") if period == now else _("last month") if period.following == now else when
+        if period == now:
+            when = _("this month")
+        elif period.following == now:
+            when = _("last month")
     return LedgerWording(Ledgers(village_data, resources), base, when)
 
 
@@ -114,19 +117,19 @@ def month_answer(village_data: VillageData, resources: Sequence[Resource]) -> An
         if resource.path in village_data.summaries
     ]
     is_alike = all(resource.period.kind == period.kind for resource in before)
-    if month.end == period.end and is_alike and can_compare(village_data, resources, before):
-        sums = village_data.sums_of(resources, beside=before)
-        spent = [
-            money_sums.total("expense")
-            for money_sums in (sums, village_data.sums_of(before, beside=resources))
-        ]
-        # A total below zero is refunds; a difference from it is not what was spent more or less.
-        if min(spent) >= 0 and (compared := change(*(number(amount, YUAN) for amount in spent))):
-            sentence = sums.choose(_("Spending: {change}."), _("Money out: {change}.")).format(
-                change=compared.text
-            )
-            return month._replace(details=(*month.details, sentence))
-    return month
+    if month.end != period.end or not is_alike or not can_compare(village_data, resources, before):
+        return month
+    sums = village_data.sums_of(resources, beside=before)
+    spent = sums.total("expense")
+    spent_before = village_data.sums_of(before, beside=resources).total("expense")
+    # A negative total consists of refunds, so a difference from it is not a change in spending.
+    if spent < 0 or spent_before < 0:
+        return month
+    compared = change(number(spent, YUAN), number(spent_before, YUAN))
+    if compared is None:
+        return month
+    sentence = sums.choose(_("Spending: {change}."), _("Money out: {change}.")).format(change=compared.text)
+    return month._replace(details=(*month.details, sentence))
 
 
 def flows_statement(village_data: VillageData, resources: Sequence[Resource]) -> Answer:
@@ -148,11 +151,9 @@ def largest_answers(village_data: VillageData, resources: Sequence[Resource]) ->
 
 def _left(wording: str, balance: Decimal | None, resources: Sequence[Resource], **names: str) -> str:
     """Return the sentence on a balance, or why there is none."""
-    return (
-        no_balance_text(*resources)
-        if balance is None
-        else wording.format(amount=money_text(balance), **names)
-    )
+    if balance is None:
+        return no_balance_text(*resources)
+    return wording.format(amount=money_text(balance), **names)
 
 
 def balance_answer(village_data: VillageData, resources: Sequence[Resource]) -> Answer:

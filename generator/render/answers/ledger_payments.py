@@ -34,26 +34,28 @@ _AMOUNT = attrgetter("amount")
 
 
 class Payment(NamedTuple):
-    """One entry of a ledger's expense or income column, in 元; a reversal is negative.
+    """One entry of a ledger's expense or income column."""
 
-    ``category`` is standard, ``kind`` as the sums by category have it. ``row`` is the entry's index, and
-    ``url`` its address below the village. Later entries took back ``refunded`` 元 of it; it
-    ``is_reversed`` if negative entries of the same ledgers cancel it.
-    """
-
+    # In yuan. A reversal is negative.
     amount: Decimal
     day: date | None
     label: str
     entity: str
+    # The standard category.
     category: str
+    # The category under which the sums by category count the entry.
     kind: str
     note: str
+    # The entry's address, relative to the village.
     url: str
     resource: Resource
+    # The entry's index in its table.
     row: int
+    # Whether negative entries of the same ledgers cancel this one.
     is_reversed: bool = False
+    # How much of this payment later entries took back.
     refunded: Decimal = ZERO
-    # What was taken back of this payment or of another like it.
+    # How much was taken back of either this payment or a similar one.
     unplaced: Decimal = ZERO
     # Whether the category says that this is not spending, as with the repayment of a loan.
     is_passing: bool = False
@@ -62,7 +64,7 @@ class Payment(NamedTuple):
 
     @property
     def place(self) -> tuple[str, int]:
-        """Return where the entry stands."""
+        """Return the entry's file and row index."""
         return self.resource.path, self.row
 
     @property
@@ -72,7 +74,7 @@ class Payment(NamedTuple):
 
     @property
     def caution(self) -> str:
-        """Return the words that stand beside a payment of which something was taken back, else ""."""
+        """Return the note for a payment that was partly or possibly refunded; otherwise ""."""
         if self.refunded:
             return _("{amount} later refunded or reversed").format(amount=number(self.refunded, YUAN).text)
         if self.is_doubtful:
@@ -85,12 +87,12 @@ class Payment(NamedTuple):
 
 
 def refunds_among(payments: Iterable[Payment]) -> tuple[str, ...]:
-    """Return what follows a sum of ``payments`` if some of it was taken back."""
-    back = sum(payment.refunded + payment.unplaced for payment in payments)
+    """Return the sentence that follows a sum of ``payments`` if some of the money was refunded."""
+    refunded = sum(payment.refunded + payment.unplaced for payment in payments)
+    if not refunded:
+        return ()
     return (
-        (_("Of this, {amount} was later refunded or reversed.").format(amount=number(back, YUAN).text),)
-        if back
-        else ()
+        _("Of this, {amount} was later refunded or reversed.").format(amount=number(refunded, YUAN).text),
     )
 
 
@@ -141,9 +143,9 @@ def largest_unsorted(
 
 
 def payments_of(village_data: VillageData, resources: Iterable[Resource]) -> list[Payment]:
-    """Return the payments of ledgers, which are oldest first, by size: their reversals come last.
+    """Return the payments of ``resources``, the largest first and reversals last. The oldest ledger is first.
 
-    They add up to the ledgers' sum, so repayments and the like are among them only if that sum is neutral.
+    The payments add up to the ledgers' sum, so they include loan repayments only if that sum is neutral.
     """
     resources = list(resources)
     is_neutral = village_data.sums_of(resources).is_neutral

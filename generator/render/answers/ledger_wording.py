@@ -26,7 +26,7 @@ from generator.subjects.finance.totals import SIDES
 from generator.subjects.finance.village_balance import VillageBalance, by_entity
 
 _LARGEST = 5
-# The answers that add up whole sides, with those that their sentences tell of.
+# The names of the answers that add up all income or all spending, each with the sides that it reports.
 _SUMS: dict[str, Sequence[str]] = {
     **dict.fromkeys(("month", "year", "part_of_year", "income", "entity_income"), SIDES),
     **dict.fromkeys(("spending", "entity_spending", "large", "largest", "year_largest"), SIDES[1:]),
@@ -150,23 +150,26 @@ class LedgerWording:
         )
         base = self.base
         entity = category if rule.startswith("entity") else ""
-        passing = [
-            passing
-            for passing in passing_sums(self.sums.summaries, entity)
-            if passing[0] in _SUMS.get(rule, ())
-        ]
-        return Answer(
-            base.item,
-            name,
-            (question, *asked),
-            dated(text, base.span),
-            *(base.span, base.start, base.end, base.source, base.url),
-            heading if value is not None else "",
-            value,
-            YUAN if value is not None else "",
-            is_outgoing="balance" not in rule and "income" not in rule,
+        sides = _SUMS.get(rule, ())
+        passing = [amount for amount in passing_sums(self.sums.summaries, entity) if amount[0] in sides]
+        is_incoming = "balance" in rule or "income" in rule
+        answer = Answer(
+            item=base.item,
+            name=name,
+            asked=(question, *asked),
+            sentence=dated(text, base.span),
+            span=base.span,
+            start=base.start,
+            end=base.end,
+            source=base.source,
+            url=base.url,
+            heading=heading if value is not None else "",
+            value=value,
+            unit=YUAN if value is not None else "",
+            is_outgoing=not is_incoming,
             variants=SentenceVariants(undated=text),
-        ).noting((*base.remarks, *passing_remarks(passing)))
+        )
+        return answer.noting((*base.remarks, *passing_remarks(passing)))
 
     def of_entity(self, entity: str) -> LedgerWording:
         """Return the wording for one entity, with a remark if its books cover only some of the months."""
@@ -202,7 +205,7 @@ class LedgerWording:
             self.books.total("expense"),
         )
         lines = self.books.entity_lines()
-        # Its page, picture and loudspeaker text have the balance too.
+        # The answer's page, picture and broadcast text show the balance too, so they need its remarks.
         answer = answer.noting(moved_remarks(self.books.village, self.books.resources[-1]))
         lines_title = (
             self.sums.choose(_("Spending in each set of books"), _("Money out in each set of books"))

@@ -1,4 +1,4 @@
-"""Keeps a short list of persons, which may only add to an earlier one, from passing for the whole."""
+"""Helps to keep a short list of persons, which may only add to an earlier one, from seeming complete."""
 
 from __future__ import annotations
 

@@ -17,7 +17,7 @@ _UNMASKED_PRIVACIES = ("", "public")
 
 
 def lists_persons(schema: TableSchema) -> bool:
-    """Return whether the rows of a table are about persons who are no officials, be they named or coded."""
+    """Return whether a table's rows are about private persons, whether by name or by code."""
     return any(
         field.role == "person" or field.privacy not in _UNMASKED_PRIVACIES or is_person_heading(field.name)
         for field in schema.fields
@@ -32,7 +32,7 @@ def names_in(text: str) -> tuple[str, ...]:
 
 
 def names_somebody(text: str) -> bool:
-    """Return whether a clerk's own words seem to hold a person's name."""
+    """Return whether a clerk's text seems to contain a person's name."""
     return bool(names_in(text))
 
 

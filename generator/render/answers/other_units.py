@@ -15,7 +15,7 @@ _MOST_NAMED = 2
 
 
 def sums_by_unit(wording: str, rows: Rows) -> bool:
-    """Return whether ``wording`` counts no rows, and sums a column whose unit stands in each row."""
+    """Return whether ``wording`` counts no rows, and sums a column whose unit is given in each row."""
     pieces = [(name, form) for _words, name, form in pieces_of(wording) if name]
     if not rows.schema.name_of("measure") or any(name == COUNT for name, _form in pieces):
         return False
@@ -41,7 +41,8 @@ def not_in_money(rows: Rows) -> Iterator[str]:
         text = join_list(in_quotes(name) for name in names)
     else:
         text = ngettext("{count} row", "{count} rows", len(rows.rows)).format(count=len(rows.rows))
-    columns = [f.name for f in schema.fields if money_factor(f.unit or "") and f.role not in _NO_WORTH]
+    figures = [field for field in schema.fields if field.role not in _NO_WORTH]
+    columns = [field.name for field in figures if money_factor(field.unit or "")]
     if len(columns) == 1 and (worth := figure_of(rows, columns[0], "sum")) and not worth.blank:
         text = with_qualifier(text, f"{translate_term(columns[0])} {worth.text}")
     yield _("The total excludes {rows} not recorded in yuan.").format(rows=text)

@@ -8,7 +8,7 @@ from generator.render.data.village_data import VillageData
 
 
 def card_of(answer: Answer | None) -> Answer | None:
-    """Return ``answer`` as a page's card: a number of rows gets none, a closed list's totals no question."""
+    """Return ``answer`` as a page's card. A row count gets no card, and a closed list's card no question."""
     if answer is None or answer.name.partition("@")[0] == ROWS:
         return None
     return answer._replace(asked=()) if answer.name == CLOSED else answer

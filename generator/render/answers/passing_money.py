@@ -1,4 +1,4 @@
-"""Tells of the money whose category says that it was neither earned nor spent, such as a loan."""
+"""Reports the money whose category says that it was neither earned nor spent, such as a loan."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from generator.subjects.finance.totals import SIDES, moved_away
 
 
 def passing_sums(summaries: Iterable[LedgerSummary], entity: str = "") -> list[tuple[str, str, Decimal]]:
-    """Return side, category and 元 of that money, of one entity or of all; what came in stands first."""
+    """Return (side, category, yuan) for such money, of one entity or of all. Money in comes first."""
     sums: dict[tuple[str, str], Decimal] = {}
     for summary in summaries:
         factor = money_factor(summary.unit) or 1

@@ -146,10 +146,10 @@ def totals_sentence(resource: Resource, totals: Totals) -> str:
     for name, total in totals.sums.items():
         field = resource.item.schema.field_named(name)
         if not total and field.role != "amount":
-            continue  # nobody was counted: the column is empty
+            continue  # The column is empty.
         unit = field.unit or ("元" if field.role == "amount" else "")
         if totals.rows > 1 and unit in COUNTED_UNITS:
-            unit = translate_message(TIMES_COUNTED[unit])  # one person may stand in several rows
+            unit = translate_message(TIMES_COUNTED[unit])  # One person may appear in several rows.
         formatted = amount(total) if field.role == "amount" else f"{total:,}"
         figure = in_unit(formatted, unit).strip()
         phrases.append(_("“{heading}” totals {total}").format(heading=translate_term(name), total=figure))

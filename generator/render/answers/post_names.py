@@ -1,4 +1,4 @@
-"""Knows a post under its other names: 村支书 is 党支部书记, and one of the posts of 书记兼主任."""
+"""Recognises a post under its other names: 村支书 is 党支部书记, and one of the posts of 书记兼主任."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ _JOINS = re.compile("兼任?|[、/（(）)]")
 
 
 def tells_of_pay(item: DisclosureItem, rule: AnswerRule) -> bool:
-    """Return whether ``rule`` tells what a period paid to each post, or to the posts of one measure."""
+    """Return whether ``rule`` reports what a period paid to each post, or to the posts of one measure."""
     measure = item.schema.name_of("measure")
     post = item.schema.name_of("lead")
     if not measure or not rule.sentences or rule.time != "during" or item.period_kind is None:

@@ -72,13 +72,12 @@ def funding_answers(village_data: VillageData) -> Iterator[Answer]:
             sentence = _(
                 "Earmarked funds are linked to {project}, but the records do not show how much each one paid."
             )
+        question = _("Where did the money for {project} come from?").format(project=project.title)
+        phrasings = [project.title + words for words in _ASKED]
         yield Answer(
             item=PROJECTS,
             name=f"{FUNDING}/{project.key}",
-            asked=(
-                _("Where did the money for {project} come from?").format(project=project.title),
-                *(project.title + words for words in _ASKED),
-            ),
+            asked=(question, *phrasings),
             sentence=sentence.format(project=project.title, source=funding.stated.rstrip("。.")),
             span=lead.span,
             start=lead.start,
@@ -110,12 +109,13 @@ def _linked_funds(village_data: VillageData, project: Thing, payments: Sequence[
     rows = [row for row in project.others if (row.resource.path, row.index) in paid]
     cited = {thing.id for entry in (*project.own, *rows) for thing in things.cited_by(entry)}
     citing = {(entry.resource.path, entry.index) for entry in project.others}
-    return [
-        fund
-        for fund in things.by_id.values()
-        if fund.id[0] == _FUNDS
-        and (fund.id in cited or any((row.resource.path, row.index) in citing for row in fund.own))
-    ]
+    funds = []
+    for fund in things.by_id.values():
+        if fund.id[0] != _FUNDS:
+            continue
+        if fund.id in cited or any((row.resource.path, row.index) in citing for row in fund.own):
+            funds.append(fund)
+    return funds
 
 
 def _shares(
@@ -187,11 +187,12 @@ def _accounts_for(village_data: VillageData, fund: Thing, payments: Sequence[Led
 
 def _grant_line(village_data: VillageData, fund: Thing) -> AnswerLine:
     """Return a fund with its income and its purpose, which may be wider than one project."""
-    notes = [
-        _("{amount} received in {period}").format(period=row.resource.period.title, amount=row.figure(column))
-        for row in fund.own
-        if (column := row.table.schema.name_of("income")) and row.cell(column)
-    ]
+    notes = []
+    for row in fund.own:
+        column = row.table.schema.name_of("income")
+        if column and row.cell(column):
+            wording = _("{amount} received in {period}")
+            notes.append(wording.format(period=row.resource.period.title, amount=row.figure(column)))
     if purpose := fund.newest.cell(_PURPOSE):
         notes.append(_("earmarked for {purpose}").format(purpose=purpose))
     return AnswerLine(fund.title, note=join_statements(notes), url=village_data.thing_url(fund.id))

@@ -38,15 +38,15 @@ def due_columns(schema: TableSchema) -> DueColumns | None:
 
 
 def due_phrases(village_data: VillageData, files: Sequence[Resource], rows: Rows) -> list[str]:
-    """Return when the unpaid of ``rows`` are due, by their table or by a meeting, if all on one day."""
+    """Return when the unpaid ``rows`` are due, by their table or by a meeting, if all have the same date."""
     if (columns := due_columns(rows.schema)) is None:
         return []
     owners = {id(village_data.once(with_remainders, file)): file for file in files}
-    terms = {
-        _term(village_data, Row(owners[id(table)], table, index), columns) if id(table) in owners else ""
-        for (table, index), amount in zip(rows.rows, rows.cells(columns.amount), strict=True)
-        if amount and amount > 0
-    }
+    terms = set()
+    for (table, index), amount in zip(rows.rows, rows.cells(columns.amount), strict=True):
+        if amount and amount > 0:
+            file = owners.get(id(table))
+            terms.add("" if file is None else _term(village_data, Row(file, table, index), columns))
     return list(filter(None, terms)) if len(terms) == 1 else []
 
 
@@ -74,7 +74,7 @@ def _term(village_data: VillageData, row: Row, columns: DueColumns) -> str:
 
 
 def with_remainders(village_data: VillageData, resource: Resource) -> Table:
-    """Return a record's public table with those cells computed; a blank term is never taken for zero."""
+    """Return a record's public table with its blank remainders computed. A blank term never counts as 0."""
     table = village_data.page_table(resource)
     assert table is not None
     schema = table.schema

@@ -1,4 +1,4 @@
-"""Knows which answers tell a figure that every later payment may change, and as of which day they do."""
+"""Finds the answers whose figure any later payment may change, and the date on which the figure applies."""
 
 from __future__ import annotations
 
@@ -32,12 +32,17 @@ def is_running(item: DisclosureItem, rule: AnswerRule | None) -> bool:
     quoted_columns = {
         column for sentence in rule.sentences for _words, column, _form in pieces_of(sentence.say)
     }
-    return any(
-        (field.role in ("closing", "balance") or _SO_FAR.search(field.name))
-        and (money_factor(field.unit) if field.unit else field.is_numeric and item.schema.name_of("measure"))
-        for field in item.schema.fields
-        if field.name in quoted_columns
-    )
+    for field in item.schema.fields:
+        if field.name not in quoted_columns:
+            continue
+        if field.role not in ("closing", "balance") and not _SO_FAR.search(field.name):
+            continue
+        if field.unit:
+            if money_factor(field.unit):
+                return True
+        elif field.is_numeric and item.schema.name_of("measure"):
+            return True
+    return False
 
 
 def table_day(village_data: VillageData, resource: Resource) -> date:
@@ -57,17 +62,19 @@ def _days_of(village_data: VillageData, resource: Resource) -> tuple[date | None
     """Return the day that a table's posting names, unless an update followed, and that of its last change."""
     obligation = village_data.obligations.get(resource.path)
     postings = postings_of(obligation.lines, village_data.checked_village.as_of) if obligation else []
-    named = posted = None
+    named = None
+    posted = None
     for posting in postings:
         # A correction keeps the day that was named before.
         named = _named_day(posting, resource) or (named if posting.kind == RegisterKind.CORRECTED else None)
         posted = posting.posted_from
     if posted is None:
         return None, None
-    entries = (entry for entry in village_data.corrections.entries if not entry.shown and entry.day > posted)
-    changes = [
-        entry.day for entry in entries if entry.path == resource.path and (entry.is_update or not named)
-    ]
+    changes = []
+    for entry in village_data.corrections.entries:
+        is_later_edit = not entry.shown and entry.day > posted and entry.path == resource.path
+        if is_later_edit and (entry.is_update or not named):
+            changes.append(entry.day)
     return (None, max(changes)) if changes else (named, posted)
 
 

@@ -23,7 +23,7 @@ DEBTS = "debts"
 
 
 def bill_url(village_data: VillageData, ledger: str, year: int) -> str:
-    """Return the address of a year's bill: the newest stands at ``year/``."""
+    """Return the address of a year's page. The newest year is at ``year/``."""
     resources = (*village_data.items.get(ledger, ()), *village_data.items.get(STATEMENTS, ()))
     is_newest = all(resource.period.end.year <= year for resource in resources)
     return f"{village_data.url}year/" + ("" if is_newest else f"{year}/")
@@ -40,7 +40,7 @@ def months_of(periods: Iterable[Period]) -> set[int]:
 
 
 def counted_once(resources: Sequence[Resource]) -> list[Resource]:
-    """Return one item's tables without those whose days another has: a sound one, then the longer, stays."""
+    """Return one item's tables without overlaps, preferring a published table and then a longer one."""
     if not any(resource.strand for resource in resources):
         return list(resources)
     kept: list[Period] = []
@@ -153,11 +153,10 @@ def begun(village_data: VillageData, resources: Sequence[Resource]) -> list[Reso
     """Return those of ``resources`` that have begun or taken effect, or else the first to come."""
     records = [(resource, read_edition(resource)) for resource in resources]
     final = [(resource, rules) for resource, rules in records if rules is None or not rules.is_draft]
-    starts = [
-        (resource, rules.earliest_start if rules else resource.period.start)
-        for resource, rules in final or records
-    ]
-    first = min((start for _one, start in starts), default=date.min)
+    starts = []
+    for resource, rules in final or records:
+        starts.append((resource, rules.earliest_start if rules else resource.period.start))
+    first = min((start for _resource, start in starts), default=date.min)
     return [resource for resource, start in starts if village_data.has_come(start) or start == first]
 
 
@@ -220,9 +219,9 @@ def whole_period_url(village_data: VillageData, resource: Resource) -> str:
 
 def shows_whole_period(village_data: VillageData, resource: Resource) -> bool:
     """Return whether a ledger's page also shows the other ledgers of its period."""
-    return is_part(resource) and whole_period_url(village_data, resource) == village_data.resource_url(
-        resource
-    )
+    if not is_part(resource):
+        return False
+    return whole_period_url(village_data, resource) == village_data.resource_url(resource)
 
 
 def previous(village_data: VillageData, resource: Resource) -> list[Resource]:
@@ -280,18 +279,16 @@ def events_of(village_data: VillageData, resource: Resource) -> Sequence[Resourc
     """Return the tables of an item that is disclosed by event; none for any other."""
     if resource.item.cadence != "event" or resource.item.is_document:
         return ()
-    # Sums of a period are no events: a year's may contain a quarter's.
+    # A period's totals are not events, because a year's totals may contain a quarter's.
     if any(
         version[-1].accepts.also_holds == resource.item.name
         for version in village_data.config.catalogue.versions.values()
     ):
         return ()
     # A list under one scheme's name may add to a list of all.
-    return (
-        village_data.items[resource.item.name]
-        if resource.item.is_private
-        else series_of(village_data, resource)
-    )
+    if resource.item.is_private:
+        return village_data.items[resource.item.name]
+    return series_of(village_data, resource)
 
 
 def events_of_year(village_data: VillageData, resource: Resource) -> list[Resource]:

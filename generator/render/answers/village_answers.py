@@ -92,7 +92,7 @@ def lead_answer(village_data: VillageData, resource: Resource) -> Answer | None:
 
 
 def page_lead(village_data: VillageData, resource: Resource) -> Answer | None:
-    """Return the ``lead_answer`` for its own page; the newest public balance says if a later is lacking."""
+    """Return the ``lead_answer`` for the record's page. The newest balance notes a missing later one."""
     return village_data.once(_page_lead, resource)
 
 
@@ -103,11 +103,9 @@ def _page_lead(village_data: VillageData, resource: Resource) -> Answer | None:
     if resource.item.period_kind is None:
         return answer
     later = (record for record in series_of(village_data, resource) if record.period > resource.period)
-    return (
-        _with_later(village_data, resource, answer)
-        if all(record.is_held_back for record in later)
-        else answer
-    )
+    if all(record.is_held_back for record in later):
+        return _with_later(village_data, resource, answer)
+    return answer
 
 
 def period_lead(village_data: VillageData, resource: Resource) -> Answer | None:
@@ -132,13 +130,10 @@ def item_lead(village_data: VillageData, item_name: str) -> Answer | None:
     first, *others = current
     if not first.item.schemes or lead.url != village_data.resource_url(first):
         return lead
-    if not (
-        names := [
-            resource.subject
-            for resource in others
-            if resource.period == first.period and not is_part(resource)
-        ]
-    ):
+    names = [
+        resource.subject for resource in others if resource.period == first.period and not is_part(resource)
+    ]
+    if not names:
         return lead
     remark = _("This period also has {names}, which the figures do not include.").format(
         names=join_list(names)
@@ -157,7 +152,7 @@ def year_answers(village_data: VillageData, year: int) -> tuple[Answer, ...]:
 def village_answers(village_data: VillageData) -> tuple[Answer, ...]:
     """Return all that search offers: what holds now, earlier events, and the ledger's months and years.
 
-    Of a list of persons it has sums while that is on display, under its item's address, and nothing later.
+    A list of persons contributes only its sums, under its item's address, and only while it is on display.
     """
     return village_data.once(_all, _of_village)
 
@@ -281,7 +276,7 @@ def _current(village_data: VillageData, item_name: str) -> list[Resource]:
     """Return the records that hold now, the newest first: one of each scheme, or those of the last period."""
     shown = publishable(reversed(village_data.items.get(item_name, ())))
     if shown and (shown[0].item.schemes or shown[0].item.cadence == "standing"):
-        # The answer of an edition speaks for its amendments.
+        # An edition's answer covers its amendments too.
         shown = [resource for resource in shown if not is_amendment(resource)] or shown
         by_text: dict[str, list[Resource]] = {}
         for resource in shown:
@@ -295,11 +290,9 @@ def _current(village_data: VillageData, item_name: str) -> list[Resource]:
         )
     shown = begun(village_data, shown)
     last = [resource for resource in shown if resource.period == shown[0].period]
-    return (
-        sorted(last, key=lambda resource: (_widest_first(resource), resource.position))
-        if last and is_part(last[0])
-        else last
-    )
+    if last and is_part(last[0]):
+        last.sort(key=lambda resource: (_widest_first(resource), resource.position))
+    return last
 
 
 def _is_secondary(resource: Resource) -> bool:
@@ -315,13 +308,12 @@ def _of_item(village_data: VillageData, item_name: str) -> Iterator[Answer]:
             answer for answer in _of_each(village_data, current) if answer.name.partition("@")[0] != ELECTED
         )
         return
-    nil = [
-        obligation
-        for obligation in village_data.checked_village.obligations
-        if obligation.state is ObligationStatus.NIL
-        and obligation.item.name == item_name
-        and all(other.period.end < obligation.period.start for other in village_data.items.get(item_name, ()))
-    ]
+    records = village_data.items.get(item_name, ())
+    nil = []
+    for obligation in village_data.checked_village.obligations:
+        is_nil = obligation.state is ObligationStatus.NIL and obligation.item.name == item_name
+        if is_nil and all(record.period.end < obligation.period.start for record in records):
+            nil.append(obligation)
     ledgers = [resource for resource in current if _is_ledger(village_data, resource)]
     if ledgers:
         yield _with_notices(village_data, ledgers[0], balance_answer(village_data, ledgers[::-1]))
@@ -341,7 +333,7 @@ def _of_item(village_data: VillageData, item_name: str) -> Iterator[Answer]:
 
 
 def _with_last_table(village_data: VillageData, nothing: Answer, last: Resource) -> Answer:
-    """Return a nil declaration with how things stood before it: no news of a debt is not no debt."""
+    """Return a nil declaration with the previous table's lead, because an earlier debt may still be owed."""
     item = last.item
     lead = None if item.is_private or item.period_kind is None else period_lead(village_data, last)
     rule = next((answer for answer in item.answers if lead is not None and answer.name == lead.name), None)
@@ -447,7 +439,7 @@ def _earlier_pay(village_data: VillageData, item_name: str, now: list[Answer]) -
 
 
 def _earlier_dividend(village_data: VillageData, item_name: str, now: Answer) -> Iterator[Answer]:
-    """Yield the leads of the plans of the year before that of ``now``, which each of them tells too."""
+    """Yield the leads of last year's plans, each with a remark that quotes the current plan ``now``."""
     for resource in village_data.items[item_name]:
         lead = lead_answer(village_data, resource) if resource.period.end.year == now.end.year - 1 else None
         if lead is not None and lead.asked[0] == now.asked[0]:

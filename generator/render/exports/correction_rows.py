@@ -71,9 +71,10 @@ def correction_rows(village_data: VillageData, tables: ItemTables) -> Iterator[t
             number = next(numbers)
             listed.setdefault(place, {})[number] = cell
             names = tables.get((subject.name, part), tables[subject.name, ""]).names
-            values = (names.cell(cell.column, text) for text in (cell.before, cell.after))
-            what = (names.column(part), line, kind, names.column(cell.column), *values)
-            yield CORRECTIONS, (*record, number, *details, *what, int(not correction.is_waiting))
+            before = names.cell(cell.column, cell.before)
+            after = names.cell(cell.column, cell.after)
+            change = (names.column(part), line, kind, names.column(cell.column), before, after)
+            yield CORRECTIONS, (*record, number, *details, *change, int(not correction.is_waiting))
         if changes:
             # Rows are traced by all their cells, but their versions get only the cells in ``listed``.
             histories.setdefault(correction.edited_path, []).append(

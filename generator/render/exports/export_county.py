@@ -35,7 +35,7 @@ from generator.render.parts.place_names import county_title
 
 
 class TableWriter(Protocol):
-    """Writes tables of one format below a folder; holds no more than a few rows of each."""
+    """Writes tables of one format into a folder, and keeps only a few rows of each in memory."""
 
     def open_table(self, table: ExportTable) -> None:
         """Begin a table; a table that another refers to is begun before it."""
@@ -76,7 +76,7 @@ _QUERIED_ITEMS = ("finance", "projects", "courtyard_project", "purchase")
 
 @dataclass(frozen=True, slots=True)
 class QueryLines:
-    """The amounts in the auditors' queries; a county's own ``large_expense`` comes first."""
+    """The threshold amounts in the auditors' queries. A county's settings override ``large_expense``."""
 
     large_expense: Decimal
     round_sum: Decimal
@@ -84,14 +84,13 @@ class QueryLines:
 
 @dataclass(slots=True)
 class ExportResult:
-    """The counts of an export; ``withheld`` names the villages left out because of a leak.
-
-    ``held`` counts the tables left out because they are held back.
-    """
+    """What an export contains, and what it leaves out."""
 
     villages: int = 0
     rows: int = 0
+    # The number of tables that are left out because they are held back.
     held: int = 0
+    # The names of the villages that are left out because their records leak personal data.
     withheld: list[str] = field(default_factory=list)
 
 
@@ -121,7 +120,7 @@ def export_county(
         open_tables = _OpenTables(temp_folder, [form], config, config.settings.language)
         if form == "sqlite" and query_lines:
             _add_queries(temp_folder, open_tables, config, query_lines)
-        done = _export_villages(config, [open_tables], as_of, workers=workers, progress=progress)
+        result = _export_villages(config, [open_tables], as_of, workers=workers, progress=progress)
         if form == "sqlite":
             write_metadata(temp_folder, open_tables.title, open_tables.begun.values())
         if target.exists():
@@ -129,7 +128,7 @@ def export_county(
         temp_folder.rename(target)
     finally:
         shutil.rmtree(temp_folder, ignore_errors=True)
-    return done
+    return result
 
 
 def export_downloads(config: CountyConfig, folders: Mapping[str, Path], as_of: date) -> ExportResult:
@@ -145,11 +144,11 @@ def export_downloads(config: CountyConfig, folders: Mapping[str, Path], as_of: d
 
 
 def _add_queries(folder: Path, open_tables: _OpenTables, config: CountyConfig, lines: QueryLines) -> None:
-    """Write the auditors' queries with their red flags' lines, and create every table that they use."""
-    line = config.settings.thresholds.get("large_expense", lines.large_expense)
+    """Write the auditors' queries with the red flags' thresholds, and create every table that they use."""
+    large_expense = config.settings.thresholds.get("large_expense", lines.large_expense)
     queries = _QUERIES / ENGLISH if config.settings.language == ENGLISH else _QUERIES
     for query in sorted(queries.glob("*.sql")):
-        text = query.read_text(encoding="utf-8").replace("@line@", str(int(line * 100)))
+        text = query.read_text(encoding="utf-8").replace("@large_expense@", str(int(large_expense * 100)))
         text = text.replace("@least@", str(int(lines.round_sum * 100)))
         (folder / query.name).write_bytes(text.encode())
     for name in _QUERIED_ITEMS:

@@ -37,7 +37,7 @@ from generator.render.portal.dictionary_pages import KIND_TITLES
 
 
 def village_rows(village: Village) -> Iterator[tuple[str, Row]]:
-    """Yield the line of the village itself, with the name of its table."""
+    """Yield the village's row in the table of villages, with the name of that table."""
     kind = translate_message(KIND_TITLES[village.kind])
     yield (
         VILLAGES,
@@ -79,7 +79,7 @@ def village_data_rows(
 
 
 def log_rows(entries: Iterable[LogEntry]) -> Iterator[tuple[str, Row]]:
-    """Yield the lines of the publication log and what each registered."""
+    """Yield each entry of the publication log, and the changed files that it records."""
     for entry in entries:
         moment = entry.moment.strftime("%Y-%m-%dT%H:%M:%SZ")
         details = (entry.engine, entry.site, entry.before, entry.digest, entry.record)

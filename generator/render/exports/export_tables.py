@@ -42,34 +42,34 @@ _ENGLISH_CLASH_SUFFIX = "_in_table"
 
 @dataclass(frozen=True, slots=True)
 class ExportColumn:
-    """One column: its type (string, integer, number, date); ``places`` are a number's decimals.
+    """One column of an exported table."""
 
-    ``name`` is the heading in the export's language. ``original`` is the name here or in the schema.
-    """
-
+    # The heading in the export's language.
     name: str
     kind: str = STRING
     unit: str = ""
+    # A number's decimal places.
     places: int | None = None
     note: str = ""
     role: str = ""
+    # The untranslated name, as this module or the item's schema spells it.
     original: str = ""
 
 
 @dataclass(frozen=True, slots=True)
 class ExportTable:
-    """One table; ``key`` is never empty, ``refers`` holds foreign keys as (column, table, its column).
-
-    ``names`` are those of the item's columns and choices in the export's language.
-    """
+    """One table of an export."""
 
     name: str
     title: str
     columns: tuple[ExportColumn, ...]
+    # The primary key, which is never empty.
     key: tuple[str, ...]
+    # The foreign keys, as (column, other table, column of that table).
     refers: tuple[tuple[str, str, str], ...] = ()
     item: str = ""
     part: str = ""
+    # The names of the item's columns and choices in the export's language.
     names: Names = field(default_factory=Names, compare=False)
 
 

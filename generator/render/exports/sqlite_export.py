@@ -1,7 +1,8 @@
 """Exports one SQLite file, byte-identical for the same records and SQLite version.
 
-Numbers are kept as text, as they were written: SQLite would make floats of them. A sum of money has a second,
-computed column in 分 beside it, which is exact and can be added up. The English views have numbers.
+Numbers are stored as text, as they were written, because SQLite would convert them to floats. Each column of
+money has a computed column in 分 (fen) beside it, which is exact and can be added up. The English views have
+numbers.
 """
 
 from __future__ import annotations
@@ -43,11 +44,11 @@ class SqliteWriter:
 
     def open_table(self, table: ExportTable) -> None:
         """Create a table with its keys and references."""
-        lines = [
-            f"{quoted(c.name)} {'INTEGER' if c.kind == INTEGER else 'TEXT'}"
-            f"{' NOT NULL' if c.name in table.key else ''}"
-            for c in table.columns
-        ]
+        lines = []
+        for definition in table.columns:
+            sql_type = "INTEGER" if definition.kind == INTEGER else "TEXT"
+            constraint = " NOT NULL" if definition.name in table.key else ""
+            lines.append(f"{quoted(definition.name)} {sql_type}{constraint}")
         taken = {column.name.lower() for column in table.columns}
         suffix = _ENGLISH_FEN if table.names.is_english else _FEN
         for money in filter(_is_money, table.columns):
@@ -59,7 +60,7 @@ class SqliteWriter:
         self._database.execute(f"CREATE TABLE {quoted(table.name)} (\n  " + ",\n  ".join(lines) + "\n)")
         names = ", ".join(quoted(column.name) for column in table.columns)
         placeholders = ", ".join("?" * len(table.columns))
-        # Names of tables and columns cannot be parameters; they are quoted, and ours.
+        # Table and column names cannot be SQL parameters, so they are quoted instead.
         self._inserts[table.name] = f"INSERT INTO {quoted(table.name)} ({names}) VALUES ({placeholders})"  # noqa: S608
         self._pending[table.name] = []
         self._tables.append(table)
@@ -108,10 +109,12 @@ def _is_money(column: ExportColumn) -> bool:
 def _in_fen(column: ExportColumn, suffix: str) -> str:
     # The intermediate float keeps two decimals exactly for any amount below 90 billion 元.
     amount = f"CAST(round(CAST({quoted(column.name)} AS REAL) * 100) AS INTEGER)"
-    empty = f"CASE WHEN {quoted(column.name)} IS NULL THEN NULL ELSE {amount} END"
-    if column.places == MOST_DECIMALS:  # a rate that is finer than a fen is no number of them
-        empty = f"CASE WHEN {quoted(column.name)} GLOB '*.??*[1-9]*' THEN NULL ELSE {amount} END"
-    return f"{quoted(column.name + suffix)} INTEGER GENERATED ALWAYS AS ({empty}) VIRTUAL"
+    is_unknown = f"{quoted(column.name)} IS NULL"
+    if column.places == MOST_DECIMALS:
+        # A rate with a fraction of a fen has no value in whole fen.
+        is_unknown = f"{quoted(column.name)} GLOB '*.??*[1-9]*'"
+    fen = f"CASE WHEN {is_unknown} THEN NULL ELSE {amount} END"
+    return f"{quoted(column.name + suffix)} INTEGER GENERATED ALWAYS AS ({fen}) VIRTUAL"
 
 
 def _stored(cell: Cell) -> str | int | None:

@@ -28,7 +28,9 @@ class _View(NamedTuple):
 
 _LEDGER_ROLES = ("voucher", "entity", "account", "category", "income", "expense", "balance")
 _VIEWS = (
-    _View("ledger", LEDGER, "", {"date": "date", "description": "lead"} | {x: x for x in _LEDGER_ROLES}),
+    _View(
+        "ledger", LEDGER, "", {"date": "date", "description": "lead"} | {role: role for role in _LEDGER_ROLES}
+    ),
     _View(
         "subsidies",
         SUBSIDIES,

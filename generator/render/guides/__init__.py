@@ -1,1 +1,1 @@
-"""What the rules tell a villager: how to apply, whom to ask, and when an answer is due."""
+"""What the law tells a villager: how to apply, whom to ask, and when an answer is due."""

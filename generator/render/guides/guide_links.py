@@ -1,4 +1,4 @@
-"""Leads to guides: each stands on its item's page, or else on the page that says whom to ask."""
+"""Links to guides. A guide is on its item's page, or else on the "whom to ask" page."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def guide_url(village_data: VillageData, entry: GuideInForce) -> str:
 
 
 def guide_links(village_data: VillageData, items: Container[str]) -> Iterator[ListLink]:
-    """Yield a link to the first guide of each of ``items``; the others stand on the same page.
+    """Yield a link to the first guide of each of ``items``; an item's other guides are on the same page.
 
     While a list of persons is on display, its page has both the names and the guide.
     """

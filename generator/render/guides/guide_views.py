@@ -1,4 +1,4 @@
-"""Words a guide: its question, the articles that answer it, and the village's own rows about it."""
+"""The view of a guide: its question, the articles that answer it, and the village's related rows."""
 
 from __future__ import annotations
 
@@ -39,11 +39,13 @@ def item_guides(village_data: VillageData, item: str) -> tuple[GuideView, ...]:
 def guide_view(village_data: VillageData, entry: GuideInForce) -> GuideView:
     """Return one guide in the language of the page."""
     guide = entry.guide
+    summaries = [translate_term(article.summary) for article in entry.articles]
+    citations = dict.fromkeys(article.citation for article in entry.articles)
     return GuideView(
         anchor=entry.anchor,
         question=translate_term(guide.asked[0]),
-        sentences=tuple(as_sentence(translate_term(a.summary)) for a in entry.articles),
-        basis=join_list(dict.fromkeys(article.citation for article in entry.articles)),
+        sentences=tuple(_("{text}.").format(text=summary) for summary in summaries),
+        basis=_(", ").join(citations),
         services=tuple(_services(village_data, guide.rows)) if guide.rows else (),
     )
 

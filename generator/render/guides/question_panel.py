@@ -19,25 +19,27 @@ from generator.render.parts.place_names import place_name
 
 @dataclass(slots=True)
 class AskingView:
-    """The panel that tells readers how to ask a question about a page.
+    """The panel that tells readers how to ask a question about a page."""
 
-    ``row`` is an example row number and ``column`` its column ("" if the page has no rows). ``message`` is
-    text to copy; ``replies`` are (title, note, address). ``said`` names the page on the telephone,
-    ``reference`` in writing. ``reply`` says when an answer is due, and leads to who is next above.
-    If ``is_counted``, no column identifies the rows, and ``column`` says how to count them instead.
-    """
-
+    # The inquiry number, which identifies the page in a written question.
     reference: str
+    # The column that identifies a row, and an example of its values; both "" if the page has no rows.
     column: str
     row: str
+    # The title, phone number and hours of the office to call.
     contact: tuple[str, str, str] | None
     sms: str
     email: str
     form: str
+    # A question that the reader can copy.
     message: str
+    # The published replies, as (title, note, address).
     replies: tuple[tuple[str, str, str], ...]
+    # What to call the page on the phone.
     said: str = ""
+    # When an answer is due, with a link to the offices that hear appeals.
     reply: ReplyNote | None = None
+    # No column identifies the rows, so ``column`` says how to count them instead.
     is_counted: bool = False
     # A ledger's page hides the numbers of its entries, so callers give the date and description instead.
     is_ledger: bool = False
@@ -51,7 +53,7 @@ class QuestionLine(NamedTuple):
 
 
 def question_line(village_data: VillageData) -> QuestionLine:
-    """Return the village's line for questions."""
+    """Return the one-line note on whom to ask in this village."""
     return QuestionLine(first_contact(village_data), whom_to_ask_url(village_data))
 
 
@@ -112,22 +114,24 @@ def _panel(
     channels = village_data.config.settings.asking
     contact = first_contact(village_data)
     name = place_name(village_data.village)
+    sms = ""
+    if channels.sms:
+        sms = f"sms:{dialled_digits(channels.sms)}?body={quote(pgettext('short', 'Ask'))}%20{reference}%20"
+    spoken_title = title
+    if not title.startswith(name):
+        spoken_title = pgettext("spoken", "{village}, {title}").format(village=name, title=title)
     return AskingView(
         reference=reference,
         column="",
         row="",
         contact=contact,
-        sms=f"sms:{dialled_digits(channels.sms)}?body={quote(pgettext('short', 'Ask'))}%20{reference}%20"
-        if channels.sms
-        else "",
+        sms=sms,
         email=f"mailto:{channels.email}?subject={reference}" if channels.email else "",
         form=channels.form_for(reference),
         message=_message(village_data, contact[0] if contact else "", title, reference),
         replies=replies,
         reply=village_data.once(reply_note),
-        said=title
-        if title.startswith(name)
-        else pgettext("spoken", "{village}, {title}").format(village=name, title=title),
+        said=spoken_title,
     )
 
 

@@ -1,4 +1,4 @@
-"""The page that says whom to ask, whether without a name, when an answer is due, and who is next above."""
+"""The page that says whom to ask, whether anonymously, when an answer is due, and where to appeal."""
 
 from __future__ import annotations
 
@@ -26,24 +26,27 @@ class ReplyNote(NamedTuple):
 
 
 class WhomToAskView(NamedTuple):
-    """The long form. Offices are (title, telephone, hours); ``above`` are those of township and county.
-
-    ``reply`` and ``appeal`` are what the law says, ``promised`` what the county has set itself. ``answered``
-    leads to the published answers. ``guides`` are those of items of which this village has no record.
-    """
+    """The content of the "whom to ask" page. An office is (title, phone number, hours)."""
 
     offices: tuple[_Office, ...]
+    # The sentence on whether a villager can ask anonymously.
     anonymous: str
+    # What the law says about the deadline for a reply.
     reply: tuple[GuideView, ...]
+    # The deadline that the county has set for itself.
     promised: str
+    # What the law says about appeals.
     appeal: tuple[GuideView, ...]
+    # The offices of the township and the county.
     above: tuple[_Office, ...]
+    # Links to the published answers.
     answered: tuple[ListLink, ...]
+    # The guides of the items that have no page in this village.
     guides: tuple[GuideView, ...]
 
 
 def whom_to_ask_url(village_data: VillageData) -> str:
-    """Return the page's address; no item can have a hyphen in its name."""
+    """Return the page's address. No item can collide with it, because item names have no hyphen."""
     return f"{village_data.url}whom-to-ask/"
 
 
@@ -111,29 +114,39 @@ def _brief_workdays(days: int) -> str:
 
 
 def whom_to_ask_view(village_data: VillageData) -> WhomToAskView:
-    """Return the view of the long form."""
-    village, county = village_data.village, village_data.config.settings.contacts
+    """Return the content of the "whom to ask" page."""
+    village = village_data.village
+    county = village_data.config.settings.contacts
     higher = () if village.kind == "county" else (*village_data.superiors.township, *county)
     phones = {contact.phone for contact in higher}
     further_contacts = [contact for contact in village.contacts if contact.phone not in phones]
-    guides = [(entry, guide_view(village_data, entry)) for entry in village_data.guides]
+    reply_guides = []
+    appeal_guides = []
+    other_guides = []
+    for entry in village_data.guides:
+        view = guide_view(village_data, entry)
+        if entry.guide.name == REPLY:
+            reply_guides.append(view)
+        elif entry.guide.name == APPEAL:
+            appeal_guides.append(view)
+        elif entry.item not in village_data.items:
+            other_guides.append(view)
+    answered = tuple(
+        ListLink(
+            translate_term(item.title), translate_term(item.question), None, village_data.item_url(item.name)
+        )
+        for item in village_data.shown_items()
+        if item.schema.name_of(ASKED)
+    )
     return WhomToAskView(
         offices=tuple(map(_office, further_contacts)),
         anonymous=_anonymous(village_data),
-        reply=tuple(view for entry, view in guides if entry.guide.name == REPLY),
+        reply=tuple(reply_guides),
         promised=_promised(village_data),
-        appeal=tuple(view for entry, view in guides if entry.guide.name == APPEAL),
+        appeal=tuple(appeal_guides),
         above=tuple(dict.fromkeys(map(_office, higher))),
-        answered=tuple(
-            ListLink(translate_term(i.title), translate_term(i.question), None, village_data.item_url(i.name))
-            for i in village_data.shown_items()
-            if i.schema.name_of(ASKED)
-        ),
-        guides=tuple(
-            view
-            for entry, view in guides
-            if entry.guide.name not in (REPLY, APPEAL) and entry.item not in village_data.items
-        ),
+        answered=answered,
+        guides=tuple(other_guides),
     )
 
 

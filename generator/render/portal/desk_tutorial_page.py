@@ -18,9 +18,9 @@ from generator.render.renderer import Renderer
 # No item can have this address: names of items have no hyphen.
 HOW = "dictionary/how-to/"
 _FOLDER = Path(__file__).parents[1] / "pictures"
-# The pictures are drawn at twice their size, for the screens of telephones (scripts/desk_pictures.py).
+# The screenshots are taken at twice their displayed size, for phone screens (scripts/desk_pictures.py).
 _SCALE = 2
-# Title, what to do, the picture and what is seen on it.
+# Each step has a title, instructions, a picture and the picture's alternative text.
 _STEPS = (
     (
         N_("Open the desk and upload your table"),
@@ -148,6 +148,6 @@ def _content(name: str) -> bytes:
 
 
 def _size(content: bytes) -> tuple[int, int]:
-    """Return how wide and how high a PNG is shown, in CSS pixels: its head begins with both."""
+    """Return the displayed width and height of a PNG in CSS pixels, from its IHDR chunk."""
     width, height = (int.from_bytes(content[offset : offset + 4], "big") for offset in (16, 20))
     return width // _SCALE, height // _SCALE

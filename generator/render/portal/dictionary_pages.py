@@ -123,6 +123,14 @@ def _item_page(config: CountyConfig, item: DisclosureItem, renderer: Renderer) -
         (translate_term(part_schema.title or name), list(_rows(part_schema)))
         for name, part_schema in item.parts.items()
     ]
+    publishers = [translate_message(KIND_TITLES[kind]) for kind in item.applies_to]
+    practices = [
+        translate_term(practice.title) for practice in config.institutions if item.name in practice.items
+    ]
+    basis = []
+    for article in articles:
+        citation = _("{article} ({act})").format(article=article.named, act=translate_term(article.act))
+        basis.append((citation, translate_term(article.summary)))
     view = {
         "name": item.name,
         "schema_url": DICTIONARY + linked_downloads(config).name_of(f"{item.name}.json"),
@@ -131,28 +139,15 @@ def _item_page(config: CountyConfig, item: DisclosureItem, renderer: Renderer) -
         "description": translate_term(item.description),
         "facts": [
             (_("How often it is published"), translate_message(CADENCE_TITLES[item.cadence])),
-            (
-                _("Who publishes it"),
-                join_list(translate_message(KIND_TITLES[kind]) for kind in item.applies_to),
-            ),
-            (
-                _("Related governance practice"),
-                join_list(translate_term(i.title) for i in config.institutions if item.name in i.items)
-                or pgettext("short", "None"),
-            ),
+            (_("Who publishes it"), _(", ").join(publishers)),
+            (_("Related governance practice"), _(", ").join(practices) or pgettext("short", "None")),
             *_disclosures(config, item),
             *privacy_lines(item),
         ],
         "tables": tables,
         "checks": list(check_descriptions(item, config.law)),
         "guide": "" if item is config.catalogue.register else guide_url(item),
-        "basis": [
-            (
-                _("{article} ({act})").format(article=a.named, act=translate_term(a.act)),
-                translate_term(a.summary),
-            )
-            for a in articles
-        ],
+        "basis": basis,
     }
     content = renderer.content("dictionary_item.html.j2", url, view=view)
     return Page(url, translate_term(item.title), translate_term(item.question), content, section=DICTIONARY)

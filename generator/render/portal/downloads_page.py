@@ -36,7 +36,7 @@ NO_DOWNLOADS = Downloads()
 
 
 def downloads_page(downloads: Downloads, offered: DownloadSet, renderer: Renderer) -> Page:
-    """Return the page that leads to the ``offered`` files, each with its size and what it is for."""
+    """Return the page that links to the ``offered`` files, each with its size and purpose."""
     words = {
         SQLITE: (
             _("One database (SQLite)"),

@@ -23,7 +23,7 @@ _NEXT = str.maketrans("甲乙丙丁一二三四东西南北", "乙丙丁戊二�
 
 
 def example_rows(item: DisclosureItem) -> tuple[dict[str, str], dict[str, str]]:
-    """Return two rows of a table: the schema's examples, and a second one as it could follow."""
+    """Return two example rows: the schema's examples, and a row that could follow them."""
     first = {column.name: _example(column) for column in item.schema.fields}
     second = dict(first)
     for column in item.schema.fields:
@@ -31,7 +31,7 @@ def example_rows(item: DisclosureItem) -> tuple[dict[str, str], dict[str, str]]:
             second[column.name] = _next_day(first[column.name])
     total = item.check(Total)
     if total and total.label in second:
-        # Where the rows are added up, the second one of two is their total.
+        # In a table that needs a total, the second row is that total.
         second[total.label] = total.total
     _make_distinct(item, first, second)
     if item.has_check(RunningBalance):
@@ -75,8 +75,10 @@ def _next_code(text: str) -> str:
 def _example(column: Field) -> str:
     if column.is_numeric and is_plain_decimal(column.example):
         return written(Decimal(column.example), column) or column.example
+    if column.example:
+        return column.example
     allowed = column.constraints.get("enum", ())
-    return column.example or (str(allowed[0]) if column.is_required and allowed else "")
+    return str(allowed[0]) if column.is_required and allowed else ""
 
 
 def _next_key(column: Field, text: str) -> str:

@@ -44,7 +44,7 @@ _MOST_SITE_CHANGES = 20
 def front_news(
     summaries: Sequence[VillageSummary], titles: TitlesOf, remember: Remember, *, has_table: bool = True
 ) -> dict[str, Any]:
-    """Return the template's variables that follow the records; an unchanged township is not unpacked.
+    """Return the template variables that depend on the records. An unchanged township comes from the cache.
 
     A large county's page has no table of villages, so a new balance alone does not rebuild it.
     """
@@ -57,21 +57,29 @@ def front_news(
     tours = [tour for news in townships_news for tour in news["tours"]]
     _rank, starts = max(tours, key=lambda tour: tour[0], default=((), {}))
     rates = [rate for summary in summaries if summary.kind == "county" for rate in summary.details.rates]
+    posted = []
+    corrected = []
+    progress = {}
+    accounts = {}
+    marks = {}
+    for news in townships_news:
+        posted += news["posted"]
+        corrected += news["corrected"]
+        progress.update(news["progress"])
+        # The cache is JSON, which has turned the named tuples into lists.
+        for slug, cells in news["accounts"].items():
+            accounts[slug] = AccountCells(*cells)
+        for slug, village_marks in news["marks"].items():
+            marks[slug] = list(map(LateMark._make, village_marks))
     return {
         "rates": leading_rates(rates),
-        "posted": newest_lines(line for news in townships_news for line in news["posted"]),
-        "corrected": newest_lines(line for news in townships_news for line in news["corrected"]),
-        "progress": {url: note for news in townships_news for url, note in news["progress"].items()},
+        "posted": newest_lines(posted),
+        "corrected": newest_lines(corrected),
+        "progress": progress,
         "starts": starts,
         "spending": spending_of(summaries, remember),
-        "accounts": {
-            slug: AccountCells(*cells) for news in townships_news for slug, cells in news["accounts"].items()
-        },
-        "marks": {
-            slug: list(map(LateMark._make, marks))
-            for news in townships_news
-            for slug, marks in news["marks"].items()
-        },
+        "accounts": accounts,
+        "marks": marks,
     }
 
 
@@ -80,14 +88,11 @@ def _township_news(
 ) -> dict[str, object]:
     posted, corrected = latest_news(titles, villages)
     progress = {f"{village.slug}/": progress_note(village.details) for village in villages}
-    tours = [
-        (
-            (is_in_page_language(village.name), sum(village.details.counts.values())),
-            {**starts, "name": place_name(village)},
-        )
-        for village in villages
-        if (starts := village.details.starts) and not village.is_closed
-    ]
+    tours = []
+    for village in villages:
+        if village.details.starts and not village.is_closed:
+            rank = (is_in_page_language(village.name), sum(village.details.counts.values()))
+            tours.append((rank, {**village.details.starts, "name": place_name(village)}))
     accounts = {village.slug: account_cells(village) for village in villages} if has_table else {}
     return {
         "posted": posted,
@@ -108,21 +113,26 @@ def front_page(
     news: Mapping[str, Any],
     site_changes: Sequence[ChangeOfSite],
 ) -> Iterator[LazyPage]:
-    """Yield the page with its ``front_news``; of a large county it names the townships alone."""
+    """Yield the front page with its ``front_news``. A large county's page lists only the townships."""
     title = county_title(settings.title, settings.county_name)
     lines = village_lines(summaries, news["marks"])
     links = doors()
+    contacts = [
+        (translate_term(office.title), office.phone, translate_term(office.hours))
+        for office in settings.contacts
+    ]
+    dated_changes = [
+        (day(date.fromisoformat(change.day)), list(public_lines(change)))
+        for change in site_changes[:_MOST_SITE_CHANGES]
+    ]
     common = {
         "title": title,
         "count": len(villages_of(summaries)),
         "doors": links,
         "county_links": [entry for entry in links if entry.url not in _IN_FRAME],
         "chart": spending_chart(news["spending"], villages_of(summaries)),
-        "contacts": [(translate_term(c.title), c.phone, translate_term(c.hours)) for c in settings.contacts],
-        "site_changes": [
-            (day(date.fromisoformat(change.day)), list(public_lines(change)))
-            for change in site_changes[:_MOST_SITE_CHANGES]
-        ],
+        "contacts": contacts,
+        "site_changes": dated_changes,
         **news,
     }
     if is_paged(summaries):
@@ -154,17 +164,17 @@ def village_lines(
 
 @dataclass(frozen=True, slots=True)
 class TownshipLink:
-    """A link to a township, with its number of villages and its pinyin search keys (``typed``).
-
-    ``villages`` are listed here only where the township has no page that lists them. ``mark`` says that one
-    of its villages missed a deadline.
-    """
+    """A link to a township on a large county's front page."""
 
     title: str
     url: str
+    # The number of its villages.
     count: int
+    # The pinyin keys that the search box matches.
     typed: str
+    # Filled only if the township has no page that lists its villages.
     villages: Sequence[ListLink] = ()
+    # Set if one of its villages missed a deadline.
     mark: LateMark | None = None
 
 

@@ -52,6 +52,9 @@ def guide_page(
         (translate_term(part_schema.title or name), list(_columns(part_schema)))
         for name, part_schema in item.parts.items()
     ]
+    examples = []
+    if not item.is_document:
+        examples = [_example_cells(row, item.schema) for row in example_rows(item)]
     view = {
         "title": title,
         "question": translate_term(item.question),
@@ -60,9 +63,7 @@ def guide_page(
         "when": list(_deadline_lines(config, item, kinds)),
         "tables": tables,
         "names": [shown_name(field, item.schema) for field in item.schema.filled_in],
-        "examples": []
-        if item.is_document
-        else [_example_cells(row, item.schema) for row in example_rows(item)],
+        "examples": examples,
         "mistakes": list(mistake_lines(item)),
         "steps": list(_steps(item)),
     }
@@ -185,25 +186,25 @@ def _steps(item: DisclosureItem) -> Iterator[tuple[str, str]]:
 def mistake_lines(item: DisclosureItem) -> Iterator[str]:
     """Yield the common mistakes of ``item``: those that its columns invite, then those of its checks."""
     fields = item.schema.fields
-    keys = item.schema.primary_key or tuple(f.name for f in fields if f.constraints.get("unique"))
+    keys = item.schema.primary_key or tuple(field.name for field in fields if field.constraints.get("unique"))
     if keys:
         yield _("Two rows with the same {columns}: duplicates are not allowed").format(
             columns=join_list(map(translate_term, keys))
         )
-    required = _names(f for f in fields if f.is_required)
+    required = _names(field for field in fields if field.is_required)
     if required:
         yield _(
             "Required columns left empty: fill in {columns}, and enter 0 where there is nothing to report"
         ).format(columns=required)
-    words = _names(f for f in fields if "enum" in f.constraints and not f.takes_any_word)
+    words = _names(field for field in fields if "enum" in field.constraints and not field.takes_any_word)
     if words:
         yield _(
             "Non-standard wording: use only the listed values for {columns}; the table has a drop-down list"
         ).format(columns=words)
-    days = _names(f for f in fields if f.type == "date")
+    days = _names(field for field in fields if field.type == "date")
     if days:
         yield _("The date has no year: write {columns} like 2026-03-05").format(columns=days)
-    money = _names(f for f in fields if f.unit == "元")
+    money = _names(field for field in fields if field.unit == "元")
     if money:
         yield _(
             "Amounts in units of 10,000 yuan, or one figure spread across merged cells: "

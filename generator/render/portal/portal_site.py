@@ -132,16 +132,12 @@ def portal_plan(
         remember(f"households {folder}", villages, households_digest) for folder, villages in grouped.items()
     ]
     is_compared = any(compared)
-    stale = {
-        folder: {
-            village.slug: place_name(village)
-            for village in unbuilt
-            if village.township == folder and village.kind in VILLAGE_KINDS
-        }
-        for folder in grouped
-    }
+    stale: dict[str, dict[str, str]] = {folder: {} for folder in grouped}
+    for village in unbuilt:
+        if village.township in stale and village.kind in VILLAGE_KINDS:
+            stale[village.township][village.slug] = place_name(village)
     entries = partial(_home_entries, summaries, readings, downloads, is_compared=is_compared)
-    # The summary of a village that was withheld may tell of pages that are gone.
+    # The summary of a withheld village may link to pages that no longer exist.
     withheld = {village.slug for village in unbuilt}
     built = [summary for summary in summaries if summary.slug not in withheld]
     news = front_news(built, titles, remember, has_table=not is_paged(summaries))
@@ -167,7 +163,16 @@ def portal_plan(
         CachedPageGroup(
             "front",
             (names, is_compared, bool(downloads.files), news, site_changes),
-            partial(front_page, config.settings, townships, summaries, renderer, entries, news, site_changes),
+            partial(
+                front_page,
+                config.settings,
+                townships,
+                summaries,
+                renderer,
+                doors=entries,
+                news=news,
+                site_changes=site_changes,
+            ),
         ),
         *search_parts(townships, summaries, titles, searched_main, remember),
         *(
@@ -266,13 +271,15 @@ def _static_pages(
     config: CountyConfig, renderer: Renderer, readings: Mapping[str, Page], used: Sequence[str]
 ) -> Iterator[LazyPage]:
     """Yield the pages that show no village's records; ``used`` are the items for the data dictionary."""
-    reading = _reading_page(readings)
-    items = config.described_items(used)
-    pages = [
-        *([reading] if reading is not None else []),
-        *dictionary_pages(config, renderer, used),
-        *(guide_page(config, item, renderer, DICTIONARY, KIND_TITLES) for item in items),
-        *([codes_page(config, renderer, DICTIONARY, used)] if codes_link(config.codes) else []),
+    pages = []
+    if (reading := _reading_page(readings)) is not None:
+        pages.append(reading)
+    pages += dictionary_pages(config, renderer, used)
+    for item in config.described_items(used):
+        pages.append(guide_page(config, item, renderer, DICTIONARY, KIND_TITLES))
+    if codes_link(config.codes):
+        pages.append(codes_page(config, renderer, DICTIONARY, used))
+    pages += [
         how_page(renderer, DICTIONARY),
         offline_page(renderer),
         about_code_page(config.settings, renderer),
@@ -404,7 +411,10 @@ def about_code_page(settings: Settings, renderer: Renderer) -> Page:
         ABOUT_CODE,
         site=site,
         code=qr_svg(site, _("QR code of this site's address")) if site else "",
-        contacts=[(translate_term(c.title), c.phone, translate_term(c.hours)) for c in settings.contacts],
+        contacts=[
+            (translate_term(office.title), office.phone, translate_term(office.hours))
+            for office in settings.contacts
+        ],
     )
     title = _("What the QR code is and how to check that it is genuine")
     return Page(

@@ -49,35 +49,35 @@ def codes_page(config: CountyConfig, renderer: Renderer, section: str, used: Con
     described = (*config.described_items(used), config.catalogue.register)
     urls = {item.name: f"dictionary/{item.name}/" for item in described}
     title = _title(codes)
+    groups = []
+    for position, (group, group_title) in enumerate(codes.disclosure_groups.items(), 1):
+        heading = _("{number}. {title}").format(
+            number=_group_number(group, position), title=translate_term(group_title)
+        )
+        rows = []
+        for disclosure in codes.disclosures:
+            if disclosure.group != group:
+                continue
+            item_links = [(translate_term(titles[item]), urls.get(item, "")) for item in disclosure.items]
+            row = {
+                "number": str(disclosure.number or ""),
+                "title": translate_term(disclosure.title),
+                "items": item_links,
+                "categories": _(", ").join(map(translate_term, disclosure.categories)),
+            }
+            rows.append(row)
+        groups.append((heading, rows))
+    accounts = []
+    for group, group_title in codes.account_groups.items():
+        members = [account for account in codes.accounts if account.group == group]
+        accounts.append((translate_term(group_title), members))
     view = {
         "title": title,
         "disclosure_source": translate_term(codes.disclosure_source),
-        "disclosures": [
-            (
-                _("{number}. {title}").format(
-                    number=_group_number(group, position), title=translate_term(group_title)
-                ),
-                [
-                    {
-                        "number": str(disclosure.number or ""),
-                        "title": translate_term(disclosure.title),
-                        "items": [
-                            (translate_term(titles[item]), urls.get(item, "")) for item in disclosure.items
-                        ],
-                        "categories": join_list(map(translate_term, disclosure.categories)),
-                    }
-                    for disclosure in codes.disclosures
-                    if disclosure.group == group
-                ],
-            )
-            for position, (group, group_title) in enumerate(codes.disclosure_groups.items(), 1)
-        ],
+        "disclosures": groups,
         "account_source": translate_term(codes.account_source),
         "account_count": len(codes.accounts),
-        "accounts": [
-            (translate_term(group_title), [account for account in codes.accounts if account.group == group])
-            for group, group_title in codes.account_groups.items()
-        ],
+        "accounts": accounts,
         "retired": [
             (
                 translate_term(old.name),

@@ -1,4 +1,4 @@
-"""Words the chart of the county's spending: its bars, and which villages and days it covers."""
+"""The chart of the county's spending: its bars, and which villages and dates it covers."""
 
 from __future__ import annotations
 
@@ -159,20 +159,18 @@ def _shorter_spans(counted: Sequence[CountedVillage], names: Mapping[str, str]) 
     if len(early) > _MOST_NAMED:
         yield _("The accounts of {count} villages end earlier.").format(count=len(early))
     else:
-        for early_village in early:
+        for village in early:
             wording = _("{village} is counted only to {day}.")
-            yield wording.format(
-                village=names[early_village.slug], day=month_day(date.fromisoformat(early_village.last))
-            )
+            yield wording.format(village=names[village.slug], day=month_day(date.fromisoformat(village.last)))
     first = min(village.first for village in counted)
     late = [village for village in counted if village.first > first]
     if len(late) > _MOST_NAMED:
         yield _("The accounts of {count} villages begin later.").format(count=len(late))
     else:
-        for early_village in late:
+        for village in late:
             wording = _("{village} is counted only from {day}.")
             yield wording.format(
-                village=names[early_village.slug], day=month_day(date.fromisoformat(early_village.first))
+                village=names[village.slug], day=month_day(date.fromisoformat(village.first))
             )
 
 

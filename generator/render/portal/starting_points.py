@@ -1,4 +1,4 @@
-"""The pages of a village that a demonstration's first visitor is led to."""
+"""The pages of a village that the demo's tour links to."""
 
 from __future__ import annotations
 

@@ -48,24 +48,24 @@ from generator.render.village_summaries import (
 )
 from generator.subjects.finance.village_balance import by_entity
 
-_MOST_TOLD = 3
+_MOST_NAMED = 3
 _MOST_CORRECTIONS = 5
 _REGISTERED = (ObligationStatus.ON_TIME, ObligationStatus.POSTED, ObligationStatus.NIL, ObligationStatus.HELD)
 
 
 class VillageCard(NamedTuple):
-    """One village: its size and last update (``note``), its balance, and its books ``until`` a day.
-
-    ``figures`` are the balance's parts and the period's sums, each with its name. Without ``cautions`` the
-    balance, or the lack of one, would mislead.
-    """
+    """One village on its township's page."""
 
     name: str
     url: str
+    # The village's size and its last update.
     note: str
     balance: str = ""
+    # The date or period that the accounts reach.
     until: str = ""
+    # The balance's parts and the period's sums, as (name, amount).
     figures: tuple[tuple[str, str], ...] = ()
+    # The notices without which the balance, or the lack of one, would mislead.
     cautions: tuple[str, ...] = ()
     is_old: bool = False
     # Whose money the balance is, if it is not the village's.
@@ -85,8 +85,8 @@ class VillageCard(NamedTuple):
 
     @property
     def label(self) -> str:
-        """Return what stands before the balance in a picture, a copied text and speech."""
-        qualifiers = join_statements(
+        """Return the text that precedes the balance in a picture, a copied text and speech."""
+        qualifiers = _("; ").join(
             note.rstrip("。.") for note in (self.scope, self.until, *self.cautions) if note
         )
         name = with_qualifier(self.name, qualifiers)
@@ -107,42 +107,33 @@ def newest_books(village_data: VillageData) -> list[NewestBooks]:
     is_income_complete = not sums.unknown("income")
     known_income = str(sums.known("income")) if is_income_complete and sums.known_part() else ""
     for summary in sums.summaries:
+        if not is_in_money(summary):
+            continue
         period = summary.resource.period
-        if is_in_money(summary):
-            until = str(village_data.covered_until(summary.resource) or "")
-            left_out = str(sum(left_out_accounts(village_data, summary.resource).values(), ZERO) or "")
-            is_outdated = any(resource.period > period and resource.is_held_back for resource in resources)
-            files = [
-                period_summary.resource
-                for period_summary in summaries
-                if period_summary.resource.period == period
-            ]
-            is_partial = bool(uncounted_remark(village_data, files))
-            passing = [(side, category, str(value)) for side, category, value in passing_sums([summary])]
-            balance = balance_in(village_data, files)
-            remarks = (*remarks_on(village_data, files), *moved_remarks(village_data, files[-1]))
-            shared = (
-                left_out,
-                is_partial,
-                is_outdated,
-                bool(remarks or balance.carried),
-                passing,
-                sums.is_neutral,
-                known_income,
+        until = str(village_data.covered_until(summary.resource) or "")
+        left_out = str(sum(left_out_accounts(village_data, summary.resource).values(), ZERO) or "")
+        is_outdated = any(resource.period > period and resource.is_held_back for resource in resources)
+        files = [other.resource for other in summaries if other.resource.period == period]
+        is_partial = bool(uncounted_remark(village_data, files))
+        passing = [(side, category, str(value)) for side, category, value in passing_sums([summary])]
+        balance = balance_in(village_data, files)
+        remarks = (*remarks_on(village_data, files), *moved_remarks(village_data, files[-1]))
+        has_remarks = bool(remarks or balance.carried)
+        shared = (left_out, is_partial, is_outdated, has_remarks, passing, sums.is_neutral, known_income)
+        closings = by_entity(balance.counted)
+        for account in with_idle_books(summary).accounts:
+            closing = closings[account.entity]
+            closing_text = "" if closing is None else str(closing)
+            totals = in_yuan(summary, [account])
+            cells = (
+                account.entity,
+                period.text,
+                until,
+                str(totals.income),
+                str(totals.expense),
+                closing_text,
             )
-            closings = by_entity(balance.counted)
-            for account in with_idle_books(summary).accounts:
-                closing = closings[account.entity]
-                totals = in_yuan(summary, [account])
-                cells = (
-                    account.entity,
-                    period.text,
-                    until,
-                    str(totals.income),
-                    str(totals.expense),
-                    "" if closing is None else str(closing),
-                )
-                books.append(NewestBooks(*cells + shared))
+            books.append(NewestBooks(*cells + shared))
     return books
 
 
@@ -153,7 +144,9 @@ def total_of(books: Sequence[NewestBooks], figure: str) -> Decimal:
 
 def balance_of(books: Sequence[NewestBooks]) -> str:
     """Return what a village has left, rounded; "" if that is unknown."""
-    return rounded_amount(total_of(books, "closing")) if books and all(book.closing for book in books) else ""
+    if books and all(book.closing for book in books):
+        return rounded_amount(total_of(books, "closing"))
+    return ""
 
 
 def township_pages(
@@ -167,9 +160,9 @@ def township_pages(
     county_language: str = "",
     requires_register: bool = True,
 ) -> Iterator[LazyPage | File]:
-    """Yield the page with the figures of a township's ``villages``, and what search tells of it.
+    """Yield the page with the figures of a township's ``villages``, and the file of its search answers.
 
-    ``unbuilt`` names by slug those that could not be built now: their summary is an earlier one, or missing.
+    ``unbuilt`` maps slugs to names for the villages that could not be built. Their summaries are old or missing.
     """
     url = township_figures_url(township.folder)
     title = _("Village accounts in {township}").format(township=place_name(township))
@@ -195,26 +188,24 @@ def township_pages(
             unpublished.append(_unpublished_line(village))
         if village.details.corrected:
             corrected.append(_corrected_line(village))
-    # Where postings need no registering, an undated record raises no doubt, and proves no punctuality.
+    # If the county requires no register, an undated record raises no doubt, but proves no punctuality either.
     are_dates_known = requires_register or not any(village.details.undated for village in villages)
+    built = [village for village in villages if village.slug not in unbuilt]
+    has_others = any(village.slug not in doubts and not village.details.unpublished for village in villages)
     content = renderer.content(
         "township.html.j2",
         url,
         title=title,
         neutral_view={"cards": cards},
         rates=rates,
-        latest=latest_news(
-            titles, [summary for summary in villages if summary.slug not in unbuilt], _MOST_CORRECTIONS
-        ),
+        latest=latest_news(titles, built, _MOST_CORRECTIONS),
         anchor=PUNCTUALITY,
         late=late,
         unpublished=unpublished,
         corrected=corrected,
         doubts=list(doubts.values()),
         are_dates_known=are_dates_known,
-        has_others=any(
-            summary.slug not in doubts and not summary.details.unpublished for summary in villages
-        ),
+        has_others=has_others,
     )
     yield from made_of([Page(url, title, title, content, section=f"{township.folder}/")])
     yield township_answers_file(
@@ -231,13 +222,10 @@ def township_pages(
 
 def _corrected_line(village: VillageSummary) -> ListLink:
     """Return a village's newest corrections as its feed has them, which leaves out lists of persons."""
-    newest = [news for news in village.details.news if not news.is_repeat][:_MOST_TOLD]
-    note = join_statements(map(_corrected_text, newest))
-    note = (
-        _("{names} and others").format(names=note)
-        if note and village.details.corrected > len(newest)
-        else note
-    )
+    newest = [news for news in village.details.news if not news.is_repeat][:_MOST_NAMED]
+    note = _("; ").join(map(_corrected_text, newest))
+    if note and village.details.corrected > len(newest):
+        note = _("{names} and others").format(names=note)
     return ListLink(place_name(village), note or _("Corrections log"), None, f"{village.slug}/corrections/")
 
 
@@ -247,7 +235,7 @@ def _corrected_text(news: CorrectionNews) -> str:
 
 
 def _doubt(village: VillageSummary) -> str:
-    """Return why a village may be late although nothing of it is marked so; else ""."""
+    """Return why a village may be late although none of its records is marked late; otherwise ""."""
     details = village.details
     if details.undated:
         return ngettext(
@@ -264,8 +252,8 @@ def _late_line(village: VillageSummary) -> ListLink:
     records = sorted(
         village.details.late, key=lambda late_record: (not late_record.posted, late_record.due), reverse=True
     )
-    note = join_statements(map(_late_text, records[:_MOST_TOLD]))
-    note = _("{names} and others").format(names=note) if len(records) > _MOST_TOLD else note
+    note = _("; ").join(map(_late_text, records[:_MOST_NAMED]))
+    note = _("{names} and others").format(names=note) if len(records) > _MOST_NAMED else note
     return ListLink(
         place_name(village), note, None, f"{village.slug}/{'' if records[0].posted else 'calendar/'}"
     )
@@ -300,8 +288,8 @@ def unpublished_items(village: VillageSummary) -> list[str]:
 
 def _unpublished_line(village: VillageSummary) -> ListLink:
     items = unpublished_items(village)
-    names = join_list(items[:_MOST_TOLD])
-    names = _("{names} and others").format(names=names) if items[_MOST_TOLD:] else names
+    names = _(", ").join(items[:_MOST_NAMED])
+    names = _("{names} and others").format(names=names) if items[_MOST_NAMED:] else names
     note = _("Not yet published: {names}").format(names=names)
     return ListLink(place_name(village), note, None, f"{village.slug}/calendar/")
 

@@ -22,9 +22,7 @@ from generator.subjects.finance.balances import unit_of
 
 def home_balance(village_data: VillageData) -> HomeBalance | None:
     """Return the home page's balance with its notices in every language; None if the page has none."""
-    languages = [language_argument(site_language) for site_language in village_data.config.languages] or [
-        None
-    ]
+    languages = list(map(language_argument, village_data.config.languages)) or [None]
     notices = {}
     for language in languages:
         with use_language(language), own_terms(village_data):

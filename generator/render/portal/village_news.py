@@ -19,7 +19,7 @@ _MOST_NEWS = 3
 
 
 class NewsLine(NamedTuple):
-    """A posting or correction; ``turn`` counts down within a village, so that one day names several."""
+    """A posting or correction. ``turn`` counts down within a village, so that villages alternate in a day."""
 
     day: str
     turn: int

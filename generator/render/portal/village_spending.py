@@ -28,12 +28,14 @@ def _spending(village_data: VillageData, year: KindYear) -> YearSpending:
     sums = ledger_year.sums
     total = sums.known("expense") + sums.unknown("expense")
     first, last = covered_days(village_data, ledger_year.coverage, ledger_year.year)
+    unclassified = total - sum(categories.values(), ZERO)
+    is_doubted = last is None or any(left_out(village_data, ledger_year))
     return YearSpending(
         year=ledger_year.year,
         url=ledger_year.url,
         first=first.isoformat(),
         last=last.isoformat() if last else "",
         categories={category: str(amount) for category, amount in categories.items()},
-        unclassified=str(total - sum(categories.values(), ZERO)),
-        is_doubted=last is None or any(left_out(village_data, ledger_year)),
+        unclassified=str(unclassified),
+        is_doubted=is_doubted,
     )

@@ -135,10 +135,11 @@ def village_table(
     ]
     active = [accounts.get(summary.slug, unknown) for summary in villages if not summary.is_closed]
     is_counted = usual and len(active) > 1 and unknown not in active
+    progress = _progress(active, usual) if is_counted else ""
     names = Counter(map(place_name, villages))
     return VillageTable(
         townships=groups,
-        progress=_progress(active, usual) if is_counted else "",
+        progress=progress,
         is_folded=len(villages) > _MOST_UNFOLDED and len(rows) > 1,
         shared_names=frozenset(name for name, count in names.items() if count > 1),
     )

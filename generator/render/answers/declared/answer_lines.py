@@ -1,8 +1,9 @@
-"""Lists the lines below an answer, and where each leads."""
+"""The lines below a declared answer, and their links."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from decimal import Decimal
 
 from generator.core.config.catalogue.forbidden_columns import is_person_heading
 from generator.core.language import _, join_clauses, translate_term
@@ -15,7 +16,7 @@ from generator.core.values.spoken_references import row_references
 from generator.core.values.table import ZERO
 from generator.render.answers.answer import AnswerLine
 from generator.render.answers.declared.rule_figures import RuleFigures
-from generator.render.answers.figures import Rows
+from generator.render.answers.figures import Figure, Rows
 from generator.render.answers.remainders import due_phrases
 from generator.render.answers.remarks.in_force import shared_standing
 from generator.render.data.lookups.question_replies import row_anchor
@@ -42,7 +43,7 @@ class AnswerLines:
             for group in rows.grouped(rule.by).values()
         ]
         if name:
-            groups.sort(key=lambda group: -(group[1].value or ZERO) if group[1] else ZERO)
+            groups.sort(key=_largest_first)
         things = self._resource.item.things
         most = len(groups) if things is not None and things.key == rule.by else _MOST_LINES
         shown = groups if len(groups) <= most + 1 else groups[:most]
@@ -75,14 +76,14 @@ class AnswerLines:
         schema = self._figures.rows.table(self._resource, rule.rows.part).schema
         texts = (rule.label, *(note.say for note in (*rule.notes, *rule.qualifiers)))
         names = {name for text in texts for _words, name, _operation in pieces_of(text)}
-        return any(
-            field.role not in ("lead", "group") or is_person_heading(field.name)
-            for field in schema.fields
-            if field.name in names and field.type == "string" and "enum" not in field.constraints
-        )
+        for field in schema.fields:
+            is_free_text = field.name in names and field.type == "string" and "enum" not in field.constraints
+            if is_free_text and (field.role not in ("lead", "group") or is_person_heading(field.name)):
+                return True
+        return False
 
     def url(self, rows: Rows, column: str) -> str:
-        """Return the address of the thing, or of the only row, that a value of ``column`` stands for."""
+        """Return the address of the thing, or of the only row, that a value of ``column`` identifies."""
         item = self._resource.item
         if not column or not rows.rows or item.is_document or item.is_private:
             return ""
@@ -95,3 +96,8 @@ class AnswerLines:
             return ""
         self._row_keys = self._row_keys or row_references(table)
         return f"{self._village.resource_url(self._resource)}#{row_anchor(self._row_keys[index])}"
+
+
+def _largest_first(group: tuple[Rows, Figure | None]) -> Decimal:
+    _rows, figure = group
+    return -figure.value if figure and figure.value else ZERO

@@ -1,4 +1,4 @@
-"""Takes a sentence by its clauses: one blank cell does not silence it, and a card repeats none."""
+"""Edits a sentence clause by clause, so that it survives a blank cell and a card repeats no figure."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ _BETWEEN_CLAUSES = re.compile(r"(，|, and |, | and (?=\{)|[.;] |[。.]$)")
 
 
 def differing_columns(wording: str, rows: Rows) -> list[str]:
-    """Return the columns of which ``wording`` tells one value, although ``rows`` have several."""
+    """Return the columns for which ``wording`` quotes one value, although ``rows`` have several."""
     if len(rows.rows) < 2:
         return []
     quoted_columns = {name for _words, name, form in pieces_of(wording) if not form}
@@ -45,10 +45,10 @@ def beside_figure(wording: str, figure: str, heading: str) -> str:
 
 
 def with_blanks_named(wording: str, rows: Rows, main_figure: str) -> str:
-    """Return ``wording`` with each clause on a blank number saying so; "" unless another is written.
+    """Return ``wording`` with "is blank" in place of each clause whose number is blank.
 
-    That neither what is due nor what is paid is written is said too, and so is a blank ``main_figure``:
-    these are what people ask of such a table.
+    The result is "" unless another number is filled in, or the blanks are what people ask about: the
+    ``main_figure``, or both the amount due and the amount paid.
     """
     numbers = {field.name for field in rows.schema.fields if field.is_numeric}
     clauses = _BETWEEN_CLAUSES.split(wording)
@@ -63,5 +63,5 @@ def with_blanks_named(wording: str, rows: Rows, main_figure: str) -> str:
             is_main = is_main or main_figure == f"{{{names[0]}}}"
         elif numbers.intersection(names):
             has_figure = True
-    is_told = has_figure or is_main or (blanks > 1 and due_columns(rows.schema) is not None)
-    return "".join(clauses) if blanks and is_told else ""
+    is_worth_saying = has_figure or is_main or (blanks > 1 and due_columns(rows.schema) is not None)
+    return "".join(clauses) if blanks and is_worth_saying else ""

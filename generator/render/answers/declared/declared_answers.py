@@ -17,7 +17,7 @@ from generator.core.values.answer_rule import (
     pieces_of,
 )
 from generator.core.values.resource import Resource
-from generator.render.answers.answer import Answer, Doubt, SentenceVariants
+from generator.render.answers.answer import Answer, AnswerLine, Doubt, SentenceVariants
 from generator.render.answers.declared.answer_lines import AnswerLines
 from generator.render.answers.declared.blank_clauses import beside_figure
 from generator.render.answers.declared.rule_figures import ROW, RuleFigures
@@ -38,13 +38,13 @@ from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import join_phrases, labelled, qualified
 from generator.subjects.subsidies.batch import TOTALS
 
-# A body of the village, as it is called without the village's name.
+# A body of the village, such as its committee, without the village's name.
 _BODY = lazy_regex(
     r"本?(?:村|社区)?(?:[村居]民?委员?会?|两委|(?:[村组]级?)?集体(?:经济(?:组织)?)?|党?总?支部"
     r"|(?:集体)?(?:股份)?(?:经济(?:合作|联合)社|经联社)|股份合作社"
     r"|(?:第?[\d一二三四五六七八九十]+(?:村民)?小?组|村民小组)(?:集体)?)$"
 )
-# What a question may say of the whole village, or of all things of a kind.
+# The words that mean the whole village, or all things of one kind.
 _GENERAL = lazy_regex(
     r"[本全我咱]?(?:村[里上]?|社区|大队)|我们|公家|别人|人家|外[面头边]|其[他它余]|村民|农户|群众|个人"
     r"|(?:村|村?集体)?(?:干部|工程|项目|资金|资产|土地|合同|补[贴助偿]|工资|[借贷欠]款|债务?|往来款)"
@@ -73,13 +73,13 @@ class DeclaredAnswer:
         self._figures.is_outdated = True
         return self.answers(later_posts)
 
-    def answers(self, told_posts: Container[str] = ()) -> Iterator[Answer]:
+    def answers(self, skipped_posts: Container[str] = ()) -> Iterator[Answer]:
         """Yield the rule's answer, or one for each value of its column; none that the rows do not prove."""
         if not self._figures.can_say(self._rule.sentences[0].rows):
             return
         groups = self._figures.rows.groups(self._resource, self._rule.sentences[0].rows)
         for key in sorted(groups, key=lambda key: bool(self._ended(groups[key]))):
-            if told_posts and isinstance(key, str) and plain_name(key) in told_posts:
+            if skipped_posts and isinstance(key, str) and plain_name(key) in skipped_posts:
                 continue
             if key is not None and (answer := self._answer(key)) is not None:
                 yield answer
@@ -90,7 +90,7 @@ class DeclaredAnswer:
         first = self._rule.sentences[0]
         self._figures.begin(key)
         rows = self._figures.chosen(resource, first.rows)
-        sentence = self._sentences.said(first, rows, is_first=True) if rows.rows or not rule.each else None
+        sentence = self._sentences.worded(first, rows, is_first=True) if rows.rows or not rule.each else None
         if sentence is None:
             return None
         further = list(self._details(rows))
@@ -103,35 +103,53 @@ class DeclaredAnswer:
         if not heading:
             figure = None
         brief = self._brief(wording, rows, figure)
-        lines = tuple(self._lines.lines(rule.lines)) if rule.lines is not None else ()
+        lines: tuple[AnswerLine, ...] = ()
+        lines_title = ""
+        is_outgoing = False
+        may_name_persons = False
+        if rule.lines is not None:
+            lines = tuple(self._lines.lines(rule.lines))
+            lines_title = translate_term(rule.lines.title) if lines else ""
+            is_outgoing = rule.lines.is_outgoing
+            may_name_persons = self._lines.may_name_persons(rule.lines)
         questions = self._questions(rows)
-        item_url = self._village.item_url(resource.item.name)
         ended = self._ended(rows)
-        earliest = self._figures.standing(first.rows)[0] if first.rows.is_over_year else resource
-        return Answer(
-            item=resource.item.name,
-            name=f"{rule.name}/{key}" if rule.each else rule.name,
+        if ended:
             # Search prefers a question without a note in brackets, so what has ended ranks lower.
-            asked=tuple(qualified(question, ended) for question in questions) if ended else questions,
+            questions = tuple(qualified(question, ended) for question in questions)
+        earliest = self._figures.standing(first.rows)[0] if first.rows.is_over_year else resource
+        url = self._lines.url(rows, rule.each)
+        if not url:
+            url = (
+                self._village.item_url(resource.item.name)
+                if self._files
+                else self._village.resource_url(resource)
+            )
+        name = f"{rule.name}/{key}" if rule.each else rule.name
+        declared_details = tuple((text, declared) for text, declared in further if declared)
+        answer = Answer(
+            item=resource.item.name,
+            name=name,
+            asked=questions,
             sentence=sentence,
             span=self._figures.span_of(first.rows),
             start=earliest.period.start,
             end=resource.period.end,
             source=self._source,
-            url=self._lines.url(rows, rule.each)
-            or (item_url if self._files else self._village.resource_url(resource)),
+            url=url,
             heading=qualified(heading, [*ended, *self._scope()]) if heading else "",
             value=figure.value if figure else None,
             unit=figure.unit if figure else "",
-            lines_title=translate_term(rule.lines.title) if rule.lines is not None and lines else "",
+            lines_title=lines_title,
             lines=lines,
-            is_outgoing=rule.lines is not None and rule.lines.is_outgoing,
-            may_name_persons=rule.lines is not None and self._lines.may_name_persons(rule.lines),
+            is_outgoing=is_outgoing,
+            may_name_persons=may_name_persons,
             details=(*(self._shares(rows, heading) if heading else ()), *details),
-            declared=tuple((text, declared) for text, declared in further if declared),
+            declared=declared_details,
             brief=sentence if brief is None else brief,
             variants=SentenceVariants(undated=undated),
-        ).noting(self._remarks(rows, "".join((sentence, *details))))
+        )
+        return answer.noting(self._remarks(rows, "".join((sentence, *details))))
 
     def _with_further_sentences(
         self, sentence: str, further: Sequence[tuple[str, Sentence | None]]
@@ -194,7 +212,7 @@ class DeclaredAnswer:
             chosen_rows = self._figures.chosen(self._resource, further.rows)
             if self._repeats_period(further, chosen_rows, rows):
                 continue
-            if (text := self._sentences.said(further, chosen_rows)) is None:
+            if (text := self._sentences.worded(further, chosen_rows)) is None:
                 continue
             if 0 < len(chosen_rows.rows) < len(rows.rows) and (
                 columns := _unsaid_conditions(first.rows, further)
@@ -221,7 +239,7 @@ class DeclaredAnswer:
         return has_one_period and _placeholders(further) <= _placeholders(first)
 
     def _remarks(self, rows: Rows, sentence: str) -> Iterator[str]:
-        """Yield why the answer is replaced or incomplete, the weightiest reason first."""
+        """Yield why the answer is replaced or incomplete, the most important reason first."""
         village, resource = self._village, self._resource
         for table in self._figures.tables:
             yield from change_remarks(village, table)
@@ -252,13 +270,13 @@ class DeclaredAnswer:
         return self._resource.item.name == TOTALS and bool(self._rule.figure) and not self._rule.each
 
     def _ended(self, rows: Rows) -> list[str]:
-        """Return the words which say that the rows of an answer do not hold today."""
+        """Return the qualifiers which say that an answer's rows are not in force today."""
         rule, part = self._rule, self._rule.sentences[0].rows.part
         standing = shared_standing(self._village, self._resource, part, rows) if rule.each else ()
         return list(dict.fromkeys((*self._figures.phrases(rule.ended, rows), *standing)))
 
     def _sounds_general(self, wording: str, rows: Rows) -> bool:
-        """Return whether the cells in a way of asking for one value make it a question about more."""
+        """Return whether a question about one value would read as a question about the whole village."""
         if not self._rule.each:
             return False
         names = {name for _words, name, _operation in pieces_of(wording)}
@@ -269,7 +287,7 @@ class DeclaredAnswer:
         return all(_is_general(str(cell), village) for field in fields for cell in rows.cells(field.name))
 
     def _scope(self) -> list[str]:
-        """Return the words that keep a main figure from passing for the whole."""
+        """Return the qualifiers that keep a main figure from being taken for the grand total."""
         events = events_of(self._village, self._resource)
         item = self._resource.item
         tables = self._figures.tables
@@ -280,7 +298,7 @@ class DeclaredAnswer:
         if item.is_private and events:
             # Even the only list may add to one that was never published here.
             return [_("this list only")]
-        # The first answer gives way to the list of all events.
+        # The first answer needs no qualifier, because the list of all events replaces it.
         return [_("this occasion only")] if len(events) > 1 and self._rule is not item.answers[0] else []
 
     def _main_figure(self, rows: Rows) -> Figure | None:
@@ -322,13 +340,15 @@ def _unsaid_conditions(first: RowChoice, further: Sentence) -> list[str]:
     if not any(form in _OF_ALL_ROWS for _words, _name, form in pieces):
         return []
     if not all(set(choice.where.get(name, ())).intersection(words) for name, words in first.where.items()):
-        return []  # other rows, not fewer
-    # One character, such as the 月 of 每月, does not tell a reader that rows were chosen by it.
-    return [
-        name
-        for name, words in choice.where.items()
-        if words != first.where.get(name) and not all(len(word) > 1 and word in further.say for word in words)
-    ]
+        return []  # The sentence selects different rows, rather than a subset.
+    columns = []
+    for name, words in choice.where.items():
+        if words == first.where.get(name):
+            continue
+        # One character, such as the 月 of 每月, does not tell a reader that rows were chosen by it.
+        if not all(len(word) > 1 and word in further.say for word in words):
+            columns.append(name)
+    return columns
 
 
 def _with_conditions(text: str, choice: RowChoice, columns: list[str], count: str) -> str:

@@ -65,12 +65,12 @@ class RuleFigures:
         self.remarks: list[str] = []
 
     def begin(self, key: Any) -> None:
-        """Turn to the answer for ``key``."""
+        """Start computing the answer for ``key``."""
         self.key = key
         self.remarks = []
 
     def can_say(self, choice: RowChoice) -> bool:
-        """Return False for a year's sum that would be a part's, or could count money twice."""
+        """Return False for a year's sum that would cover only one file, or could count money twice."""
         if not choice.is_over_year:
             return True
         is_event = self.resource.item.period_kind is None

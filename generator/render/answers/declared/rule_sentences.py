@@ -1,4 +1,4 @@
-"""Says a rule's sentences, each only as far as its rows prove it."""
+"""Fills in a rule's sentences, each only as far as its rows prove it."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ from generator.render.answers.remarks.caveats import is_complete, remarks_on
 from generator.render.answers.time_spans import dated, is_part, year_gaps
 from generator.render.parts.number_text import join_sentences
 
-_MOST_TOLD = 6
+_MOST_NAMED = 6
 
 
 class RuleSentences:
-    """Says the sentences of one rule in turn; ``brief`` is the first without its time."""
+    """Fills in the sentences of one rule in turn. ``brief`` is the first sentence without its time."""
 
     def __init__(self, figures: RuleFigures) -> None:
         self._figures = figures
@@ -40,7 +40,7 @@ class RuleSentences:
         # The first sentence without the span that opens it; "" if it does not open with the span.
         self.undated = ""
 
-    def said(self, sentence: Sentence, rows: Rows, *, is_first: bool = False) -> str | None:
+    def worded(self, sentence: Sentence, rows: Rows, *, is_first: bool = False) -> str | None:
         """Return ``sentence`` filled in from ``rows``, or None if the rows do not prove it.
 
         The text names its time span, unless the previous sentence has the same span.
@@ -166,8 +166,8 @@ class RuleSentences:
         lead = rows.schema.name_of("lead")
         for name, count in rows.unsure:
             pairs = zip(table.cells(lead or name), table.cells(name), strict=True)
-            labels = [in_quotes(label) for label, cell in pairs if label and cell is None]
-            if self._resource.item.things is not None and len(labels) == count <= _MOST_TOLD:
+            labels = [_("“{label}”").format(label=label) for label, cell in pairs if label and cell is None]
+            if self._resource.item.things is not None and len(labels) == count <= _MOST_NAMED:
                 yield _("“{column}” is blank for {rows}.").format(
                     rows=join_list(labels), column=translate_term(name)
                 )
@@ -177,8 +177,8 @@ class RuleSentences:
                 ).format(count=count, column=translate_term(name))
 
     def _of_each_row(self, wording: str, rows: Rows, choice: RowChoice) -> str | None:
-        """Return a sentence for each row; if not all can be told, only how many they are."""
-        singles = [Rows(rows.schema, [row]) for row in rows.rows[:_MOST_TOLD]]
+        """Return a sentence for each row, or only the number of rows if some cannot be worded."""
+        singles = [Rows(rows.schema, [row]) for row in rows.rows[:_MOST_NAMED]]
         known = self._resource.period.end if len(singles) == 1 else None
         texts = [
             of_one_row(text, single_row, known)
@@ -206,14 +206,12 @@ class RuleSentences:
         column = translate_term(columns[0])
         lines = self._rule.lines
         groups = rows.grouped(columns[0])
-        # Rows are called only what the answer's sentences call them anyway.
-        label = (
-            lines.label
-            if lines and any(lines.label in sentence.say for sentence in self._rule.sentences)
-            else ""
-        )
+        # Name the rows only by a label that the answer's sentences print anyway.
+        label = ""
+        if lines and any(lines.label in sentence.say for sentence in self._rule.sentences):
+            label = lines.label
         names = []
-        if label and len(rows.rows) <= _MOST_TOLD:
+        if label and len(rows.rows) <= _MOST_NAMED:
             names = [
                 [
                     self._figures.filled(translate_term(label), Rows(rows.schema, [row]), choice)

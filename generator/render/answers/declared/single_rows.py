@@ -1,9 +1,10 @@
-"""Words a sentence about single rows so that each can be told from the others."""
+"""Words a sentence about single rows so that readers can distinguish the rows."""
 
 from __future__ import annotations
 
 from collections import Counter
 from datetime import date
+from typing import Any
 
 from generator.core.language import _, translate_term, with_qualifier
 from generator.core.values.answer_rule import EACH_ROW, AnswerRule, Sentence, pieces_of
@@ -20,7 +21,11 @@ def _latest_of(sentence: Sentence) -> set[str | None]:
 
 
 def is_of_each_row(rule: AnswerRule, sentence: Sentence, rows: Rows) -> bool:
-    """Return whether a sentence is said of every row: by its rule, or lest the latest pass for the only."""
+    """Return whether a sentence is repeated for every row.
+
+    A rule may ask for that. A sentence on the latest row is repeated too if the answer never gives the row's
+    date, because readers would take that row for the only one.
+    """
     if sentence.rows.number == EACH_ROW:
         return True
     if not (latest := _latest_of(sentence)):
@@ -36,14 +41,18 @@ def is_of_each_row(rule: AnswerRule, sentence: Sentence, rows: Rows) -> bool:
 
 
 def of_one_row(text: str, row: Rows, known: date | None) -> str:
-    """Return a row's sentence with its day, unless that is ``known``; of a vote, with a lacking majority."""
-    when, ayes, present = (
-        row.cells(name)[0] if (name := row.schema.name_of(role)) else None
-        for role in ("date", "yes", "present")
-    )
+    """Return a row's sentence with its date, unless that is ``known``, and with a note if its vote failed."""
+    when = _cell_with_role(row, "date")
+    ayes = _cell_with_role(row, "yes")
+    present = _cell_with_role(row, "present")
     if ayes is not None and present is not None and 2 * ayes <= present:
         text = _("{text} (no majority in favour).").format(text=text.rstrip("。."))
     return _("{span}: {text}").format(span=day(when), text=text) if when and when != known else text
+
+
+def _cell_with_role(row: Rows, role: str) -> Any:
+    name = row.schema.name_of(role)
+    return row.cells(name)[0] if name else None
 
 
 def told_apart(rows: Rows, column: str, things: ThingRule) -> str | None:
@@ -63,7 +72,7 @@ def told_apart(rows: Rows, column: str, things: ThingRule) -> str | None:
 
 
 def with_their_rows(rows: Rows, column: str) -> str | None:
-    """Return a column's different numbers, each with its rows' names; None if those tell nothing."""
+    """Return a column's distinct numbers, each with the names of its rows; None if names would not help."""
     lead = rows.schema.name_of("lead")
     if not lead or not rows.schema.field_named(column).is_numeric or lists_persons(rows.schema):
         return None

@@ -1,4 +1,4 @@
-"""Makes a month's rate into a year's only where the tables show it paid all year."""
+"""Converts a monthly rate to a yearly one only if the tables show that it was paid all year."""
 
 from __future__ import annotations
 
@@ -17,7 +17,10 @@ _YEARLY_CLAUSE = lazy_regex(r"[，,；;][^，,；;。]*\{[^{}]*:yearly\}[^，,�
 
 
 def as_far_as_paid(figures: RuleFigures, wording: str, rows: Rows, choice: RowChoice) -> str:
-    """Return ``wording``, without its clause on a year's pay unless that is proved; "" if it is all."""
+    """Return ``wording`` without its clause on a year's pay, unless the tables prove that clause.
+
+    The result is "" if the clause cannot be separated from the rest.
+    """
     column = next((name for _words, name, form in pieces_of(wording) if form == "yearly"), None)
     if column is None or (not figures.is_outdated and _is_steady(figures, column, rows, choice)):
         return wording

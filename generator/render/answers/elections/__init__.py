@@ -1,1 +1,1 @@
-"""Elections, by-elections and recalls, as their pages and answers tell them."""
+"""The answers on elections, by-elections and recalls."""

@@ -138,20 +138,19 @@ def post_name(post: str) -> str:
 
 
 def _before_name(post: str) -> str:
-    """Return a post to stand before a name; Chinese sentences leave no gap, which an English word needs."""
+    """Return a post for use before a name. Chinese sentences have no space, so an English post adds one."""
     return f"{post} " if post and post.isascii() else post_name(post)
 
 
 def outcome_of(vote: Election) -> str:
-    """Return how a vote ended, without names: search and group chats would keep that of a recall."""
-    clauses = [
-        (
-            _("the motion to recall the {post} passed")
-            if recall.has_passed
-            else _("the motion to recall the {post} failed")
-        ).format(post=post_name(recall.post.name))
-        for recall in vote.recalls
-    ]
+    """Return how a vote ended. It names nobody, because search and group chats would keep a recalled name."""
+    clauses = []
+    for recall in vote.recalls:
+        if recall.has_passed:
+            wording = _("the motion to recall the {post} passed")
+        else:
+            wording = _("the motion to recall the {post} failed")
+        clauses.append(wording.format(post=post_name(recall.post.name)))
     if not vote.is_decided:
         clauses.append(_("votes published"))
     elif vote.candidates:
@@ -225,11 +224,11 @@ def team_answer(village_data: VillageData, team: Team) -> Answer:
 
 
 def _earlier_winners(team: Team) -> Iterator[str]:
-    """Yield when those were elected who may have been replaced since."""
+    """Yield the date and the winners of each vote whose winners may have been replaced since."""
+    earlier = [holder for holder in team.holders if not holder.is_current]
     for vote in team.votes:
-        if names := [
-            holder.winner.name for holder in team.holders if holder.vote is vote and not holder.is_current
-        ]:
+        names = [holder.winner.name for holder in earlier if holder.vote is vote]
+        if names:
             yield _("{vote}: elected {names}.").format(vote=dated_kind(vote), names=join_words(names))
 
 
@@ -280,11 +279,9 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
         asked = tuple(dict.fromkeys((question, *ASKED[name], *phrasings)))
         lead = team_lead if about is team else team_answer(village_data, about)
         lead = lead._replace(name=name, asked=asked)
-        return (
-            lead._replace(sentence=_stop(sentences[0]), details=tuple(map(_stop, sentences[1:])))
-            if sentences
-            else lead
-        )
+        if not sentences:
+            return lead
+        return lead._replace(sentence=_stop(sentences[0]), details=tuple(map(_stop, sentences[1:])))
 
     counted = team._replace(holders=[holder for holder in team.holders if holder.vote.has_votes])
     if counted.holders:
@@ -427,9 +424,8 @@ def _remarks(village_data: VillageData, team: Team, *, is_certain: bool) -> Iter
 def _term(village_data: VillageData, team: Team) -> str:
     if (end := team.term_end) is None:
         return ""
-    return (
-        _("The term ended on {day}") if village_data.is_past(end) else _("The term ends on {day}")
-    ).format(day=day(end))
+    wording = _("The term ended on {day}") if village_data.is_past(end) else _("The term ends on {day}")
+    return wording.format(day=day(end))
 
 
 def dated_kind(vote: Election) -> str:
@@ -447,8 +443,10 @@ def dated_kind(vote: Election) -> str:
         kind = vote.title
         if states_day(vote.title, vote):
             return vote.title
-    if not (is_one_day or kind) and (vote.rounds_by_date[0].stated_day or vote.resource.period.kind == "day"):
-        return _("Voting from {day}").format(day=day(vote.rounds_by_date[0].day))
+    if not is_one_day and not kind:
+        first_round = vote.rounds_by_date[0]
+        if first_round.stated_day or vote.resource.period.kind == "day":
+            return _("Voting from {day}").format(day=day(first_round.day))
     return _on(when, kind) if kind else _("Vote of {day}").format(day=when)
 
 

@@ -60,15 +60,16 @@ def rounds_of(resource: Resource, law: Statutes) -> tuple[ElectionRound, ...]:
     rounds = []
     for poll, later in zip_longest(election.rounds, election.rounds[1:]):
         races = election.races_in(poll.name)
-        notes = (
-            *(_by_election(election) if poll.is_first else ()),
-            *_votes_needed(poll, law),
-            *filter(None, [_turnout(election, poll, law)]),
-            *(_next_step(races, later) if knows_seats or not races else ()),
-            *(_seats_in_all(election) if races and not election.seats and not later else ()),
-        )
+        notes = list(_by_election(election)) if poll.is_first else []
+        notes += _votes_needed(poll, law)
+        if turnout := _turnout(election, poll, law):
+            notes.append(turnout)
+        if knows_seats or not races:
+            notes += _next_step(races, later)
+        if races and not election.seats and not later:
+            notes += _seats_in_all(election)
         charts = tuple(filter(None, map(_chart, races)))
-        rounds.append(ElectionRound(poll.name, tuple(map(_result, races)), notes, charts))
+        rounds.append(ElectionRound(poll.name, tuple(map(_result, races)), tuple(notes), charts))
     return (*rounds, *(_recall(motion, law) for motion in election.recalls))
 
 

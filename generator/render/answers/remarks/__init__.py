@@ -1,1 +1,1 @@
-"""The one note beside an answer: that by the records' fields it is incomplete or replaced."""
+"""The remarks beside an answer, which say that it is incomplete, doubtful or replaced."""

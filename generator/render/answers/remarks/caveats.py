@@ -1,6 +1,6 @@
 """Why the tables that an answer rests on may be incomplete, or count something twice.
 
-With a caveat an answer compares nothing. If rows may be missing, it denies nothing either.
+An answer with a caveat makes no comparison. If rows may be missing, it never says that something is absent.
 """
 
 from __future__ import annotations
@@ -52,7 +52,7 @@ _WARNINGS = {
     ),
     "sequence-gap": (N_("There is a gap in the row numbers, so rows may be missing."), True),
 }
-# For so long an entity or a file that has gone is missed.
+# How long a missing owner or file is still reported.
 _MEMORY = timedelta(days=366)
 _MOST_ACCOUNTS = 6
 
@@ -114,7 +114,7 @@ def _with_periods(remark: str, periods: set[Period]) -> str:
 
 
 def _are_groups_only(village_data: VillageData, *resources: Resource) -> bool:
-    # A document says whose it is in its span, as does one of several files.
+    # Documents need no such remark, because their span names their owner.
     tables = [
         resource for resource in resources if resource.item.period_kind and not resource.item.is_document
     ]
@@ -160,9 +160,9 @@ def is_complete(village_data: VillageData, resources: Sequence[Resource]) -> boo
 
 def can_compare(village_data: VillageData, now: Sequence[Resource], before: Sequence[Resource]) -> bool:
     """Return whether the tables of two periods are whole, beyond doubt, and of the same entities."""
-    return entities_of(now) == entities_of(before) and all(
-        tables and is_beyond_doubt(village_data, tables) for tables in (now, before)
-    )
+    if entities_of(now) != entities_of(before):
+        return False
+    return all(tables and is_beyond_doubt(village_data, tables) for tables in (now, before))
 
 
 def is_beyond_doubt(village_data: VillageData, resources: Sequence[Resource]) -> bool:
@@ -194,7 +194,9 @@ def _entities_in(resource: Resource, name: str) -> frozenset[str]:
 
 def _has_unnamed_owner(resource: Resource) -> bool:
     return any(
-        resource.table.has_default(f.name) for f in resource.table.schema.book_fields if f.role == "entity"
+        resource.table.has_default(field.name)
+        for field in resource.table.schema.book_fields
+        if field.role == "entity"
     )
 
 
@@ -251,7 +253,7 @@ def _of_table(village_data: VillageData, resource: Resource) -> list[_Caveat]:
 
 
 def _disagreements(resource: Resource) -> Iterator[str]:
-    """Yield by how much a table that stays on the site differs from those that it rests on."""
+    """Yield by how much a published table's balance differs from what the earlier periods give."""
     if resource.is_held_back:
         return
     for finding in left_behind(resource):
@@ -294,7 +296,7 @@ def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[_Cave
     item, period = files[0].item, files[0].period
     if item.period_kind is None or item.schemes or files[0].private_list.is_forgotten:
         return []
-    # Where balances are carried, rows that ended at zero may go: only an entity's own file is missed.
+    # If balances are carried forward, a row that ended at zero may be dropped. Only a missing file is reported.
     is_carried = item.has_check(Continuity)
     present = entities_of(files)
     fewer = []
@@ -317,5 +319,8 @@ def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[_Cave
                 )
                 fewer = [wording.format(period=earlier.title, count=len(period_files), fewer=len(files))]
     wording = _("This period's table has no rows for “{entity}”, although the table for {period} does.")
-    gone = [wording.format(entity=book_name(entity), period=at.title) for entity, at in last_seen.items()]
+    gone = [
+        wording.format(entity=book_name(entity), period=last_period.title)
+        for entity, last_period in last_seen.items()
+    ]
     return [_Caveat(period, text, True) for text in gone or fewer]

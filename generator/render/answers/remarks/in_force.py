@@ -1,4 +1,4 @@
-"""Says which rows do not hold today: those that have not begun, have run out, or were ended."""
+"""Says which rows are not in force today: those that have not begun, have expired, or were ended."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from generator.render.parts.number_text import day
 
 
 class Standing(NamedTuple):
-    """Why a row does not hold today, in ``words`` for a bracket; ``begins`` is a first day still to come."""
+    """Why a row is not in force. ``words`` go in brackets, and ``begins`` is its future start date."""
 
     words: str
     begins: date | None = None
@@ -50,7 +50,7 @@ def standing_remarks(
 ) -> Iterator[str]:
     """Yield remarks on the rows that the answer ``sentence`` counts, although they do not hold today."""
     rule = resource.item.in_force
-    # A list of things has it behind each name.
+    # A list of things gives each one's status after its name.
     if rule is None or (resource.item.things is not None and len(rows.rows) > 1):
         return
     is_own = rule.part == first.rows.part
@@ -87,12 +87,12 @@ def not_yet_remark(first: date) -> str:
 
 
 def _last_day(rule: InForce) -> str:
-    """Return what the last day is called; a heading such as 任期止 is no word of a sentence."""
+    """Return the name of the end date for use in a sentence, where a heading such as 任期止 would not fit."""
     return translate_term(rule.last) if rule.last.endswith("日") else _("end date")
 
 
 def _spoken_of(sentence: Sentence, rows: Rows) -> Rows:
-    """Return ``rows``; only the latest, if the sentence tells of no other."""
+    """Return ``rows``, or only the latest ones if the sentence reports only the latest."""
     dated = rows.schema.name_of("date")
     if not dated or not any(form == "latest" for _words, _name, form in pieces_of(sentence.say)):
         return rows

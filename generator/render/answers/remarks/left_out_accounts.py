@@ -40,7 +40,7 @@ def not_carried_remarks(village_data: VillageData, files: Sequence[Resource]) ->
     item = first.item
     summary = village_data.summaries.get(first.path)
     if item.is_private:
-        pass  # a row's balance is a person's
+        pass  # The balances are those of persons, and must not be quoted.
     elif _itemised(first):
         remarks = list(_entry_remarks(village_data.once(_dropped, item.name).get(first.period, ())))
     elif (

@@ -30,9 +30,9 @@ def repeats_a_person(resource: Resource, choice: RowChoice) -> bool:
 
 
 def restate_each_other(resources: Sequence[Resource]) -> bool:
-    """Return whether two tables may tell of the same money, so that their sum could count it twice.
+    """Return whether two tables may report the same money, so that their sum could count it twice.
 
-    Of one period's tables, one may be an extract of another, with numbers of its own.
+    One of a period's tables may be an extract of another with new row numbers, so these are not compared.
     """
     seen: set[tuple[Any, ...]] = set()
     for resource in resources:
