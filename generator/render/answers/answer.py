@@ -110,7 +110,7 @@ class Answer(NamedTuple):
     # The parts of the answer, such as the largest payments, and their title.
     lines_title: str = ""
     lines: tuple[AnswerLine, ...] = ()
-    # Every ``Doubt`` and ``Omission``, and at most one note. The newest balance has its ``BalanceNotices`` too.
+    # Every ``Doubt`` and ``Omission``, at most one note, and the newest balance's ``BalanceNotices``.
     remarks: tuple[str, ...] = ()
     # If true, the lines stay out of pictures and shared texts.
     may_name_persons: bool = False

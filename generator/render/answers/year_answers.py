@@ -84,7 +84,7 @@ def year_remarks(
     village_data: VillageData, counted: Sequence[Resource], held: Sequence[Resource]
 ) -> list[str]:
     """Return what the sums of a year's ledgers leave out, and what is doubtful in them."""
-    # Missing months come last: the span of time shows them too.
+    # Missing months come last, because the answer's span shows them too.
     doubts = remarks_on(village_data, counted, is_year=True, first=unfinished_gaps(village_data, counted))
     stated = item_coverage(village_data, STATEMENTS).files(counted[-1].period.end.year)
     summed = (resource.period for resource in stated if village_data.is_whole(resource))
@@ -142,7 +142,7 @@ def _against_last_year(village_data: VillageData, item: str, year: int) -> tuple
     if not months <= coverage.summable_months(months & coverage.complete_months(year - 1), [year - 1]):
         remark = no_year_before(village_data, item, ledgers.files(year)[0].period)
         before = ledgers.files(year - 1)
-        # What last year's books do have is told, unless it would need remarks of its own.
+        # Report what last year's books do have, unless that would need remarks of its own.
         if ledgers.held_in(year - 1) or not before or remarks_on(village_data, before):
             return "", remark
         span = covered_span(village_data, ledgers, year - 1)
@@ -155,13 +155,12 @@ def _against_last_year(village_data: VillageData, item: str, year: int) -> tuple
     phrases = {}
     for side in ("income", "expense"):
         difference = comparison.now[side] - comparison.before[side]
-        wording = (
-            _("{difference} higher")
-            if difference > 0
-            else _("{difference} lower")
-            if difference
-            else _("equal")
-        )
+        if difference > 0:
+            wording = _("{difference} higher")
+        elif difference < 0:
+            wording = _("{difference} lower")
+        else:
+            wording = _("equal")
         phrases[side] = wording.format(difference=money_text(abs(difference)))
     sentence = comparison.words.choose(
         _("Compared with the same months of {year}, income was {income} and spending {expense}."),
@@ -205,7 +204,7 @@ def _sides(wording: LedgerWording, title: str) -> Iterator[Answer]:
 
 
 def _surplus(span: LedgerWording, income: Decimal, expense: Decimal) -> str:
-    """Return what was spent of an income, lest it be taken for profit."""
+    """Return the sentence on the spending that accompanies an income, so that it is not taken for profit."""
     if span.sums.is_neutral:
         return _("Money out in the same period was {expense}.").format(expense=money_text(expense))
     if has_earmarked_money(span.books.village, span.base.end):
@@ -243,30 +242,36 @@ def _entities(wording: LedgerWording, title: str) -> Iterator[Answer]:
                 )
             )
             details.append(text.format(amount=money_text(abs(net)), **words))
+        question = sums.choose(
+            _("How much did {entity} receive in {period}?"),
+            pgettext("unclassified", "How much did {entity} receive in {period}?"),
+        )
         text = sums.choose(
             _("{entity} received {amount}."), pgettext("unclassified", "{entity} received {amount}.")
-        ).format(amount=money_text(income[entity]), **words)
-        yield entity_wording.answer(
-            f"entity_income/{entity}",
-            sums.choose(
-                _("How much did {entity} receive in {period}?"),
-                pgettext("unclassified", "How much did {entity} receive in {period}?"),
-            ).format(**words),
-            text,
-            sums.choose(_("Income of {entity}"), _("Money in: {entity}")).format(**words),
-            income[entity],
-        )._replace(details=(_surplus(wording, income[entity], expense[entity]), *details))
-        yield entity_wording.answer(
-            f"entity_spending/{entity}",
-            sums.choose(
-                _("How much did {entity} spend in {period}?"), _("How much did {entity} pay out in {period}?")
-            ).format(**words),
-            sums.choose(_("{entity} spent {amount}."), _("{entity} paid out {amount}.")).format(
-                amount=money_text(expense[entity]), **words
-            ),
-            sums.choose(_("Spending of {entity}"), _("Money out: {entity}")).format(**words),
-            expense[entity],
-        )._replace(details=tuple(details))
+        )
+        heading = sums.choose(_("Income of {entity}"), _("Money in: {entity}"))
+        received = entity_wording.answer(
+            name=f"entity_income/{entity}",
+            question=question.format(**words),
+            text=text.format(amount=money_text(income[entity]), **words),
+            heading=heading.format(**words),
+            value=income[entity],
+        )
+        yield received._replace(details=(_surplus(wording, income[entity], expense[entity]), *details))
+
+        question = sums.choose(
+            _("How much did {entity} spend in {period}?"), _("How much did {entity} pay out in {period}?")
+        )
+        text = sums.choose(_("{entity} spent {amount}."), _("{entity} paid out {amount}."))
+        heading = sums.choose(_("Spending of {entity}"), _("Money out: {entity}"))
+        spent = entity_wording.answer(
+            name=f"entity_spending/{entity}",
+            question=question.format(**words),
+            text=text.format(amount=money_text(expense[entity]), **words),
+            heading=heading.format(**words),
+            value=expense[entity],
+        )
+        yield spent._replace(details=tuple(details))
 
 
 def _categories(wording: LedgerWording, title: str) -> Iterator[Answer]:
@@ -351,11 +356,8 @@ def _large(wording: LedgerWording, title: str) -> Answer:
     answer = wording.answer("large", question, sentence, heading, total if large else None)
     lines = list(wording.books.payment_lines(large[:_MOST_LINES], has_remarks=True))
     if rest := large[_MOST_LINES:]:
-        lines.append(
-            money_line(
-                _("{count} others").format(count=len(rest)), sum((payment.amount for payment in rest), ZERO)
-            )
-        )
+        rest_total = sum((payment.amount for payment in rest), ZERO)
+        lines.append(money_line(_("{count} others").format(count=len(rest)), rest_total))
     return answer._replace(
         lines=tuple(lines),
         lines_title=_("Every entry") if lines else "",

@@ -77,15 +77,13 @@ def _common_months(village_data: VillageData, coverage: Coverage, year: int, oth
 
 def comparable_months(village_data: VillageData, coverage: Coverage, year: int, other: int) -> set[int]:
     """Return the months in which the books of two years are beyond doubt and have the same entities."""
-    return {
-        month
-        for month in _common_months(village_data, coverage, year, other)
-        if not _changed_entities(coverage, year, other, month)
-        and all(
-            is_beyond_doubt(village_data, coverage.files(compared_year, [month]))
-            for compared_year in (year, other)
-        )
-    }
+    months = set()
+    for month in _common_months(village_data, coverage, year, other):
+        if _changed_entities(coverage, year, other, month):
+            continue
+        if all(is_beyond_doubt(village_data, coverage.files(number, [month])) for number in (year, other)):
+            months.add(month)
+    return months
 
 
 def _changed_entities(coverage: Coverage, year: int, other: int, month: int) -> set[str]:

@@ -162,7 +162,8 @@ def township_pages(
 ) -> Iterator[LazyPage | File]:
     """Yield the page with the figures of a township's ``villages``, and the file of its search answers.
 
-    ``unbuilt`` maps slugs to names for the villages that could not be built. Their summaries are old or missing.
+    ``unbuilt`` has the names, by slug, of the villages that failed to build. Their summaries are old or
+    missing.
     """
     url = township_figures_url(township.folder)
     title = _("Village accounts in {township}").format(township=place_name(township))

@@ -91,19 +91,20 @@ def calendar_view(village_data: VillageData) -> CalendarView:
     upcoming = (
         _coming_line(village_data, period, items_with_pages) for period in _upcoming_periods(village_data)
     )
+    on_display = []
+    nil = []
+    for obligation in obligations:
+        display = obligation.display
+        if display is not None and display.is_running:
+            line = obligation_line(village_data, obligation)
+            on_display.append(line._replace(note="", day=display.end, last=display.end))
+        if obligation.state is ObligationStatus.NIL:
+            nil.append(obligation_line(village_data, obligation))
     return CalendarView(
-        on_display=_by_day(
-            obligation_line(village_data, obligation)._replace(note="", day=display.end, last=display.end)
-            for obligation in obligations
-            if (display := obligation.display) is not None and display.is_running
-        ),
+        on_display=_by_day(on_display),
         open=tuple(missing_disclosures(village_data)),
         coming=_by_day((*ended, *upcoming)),
-        nil=tuple(
-            obligation_line(village_data, obligation)
-            for obligation in obligations
-            if obligation.state is ObligationStatus.NIL
-        ),
+        nil=tuple(nil),
         file=f"{village_data.url}calendar.ics",
     )
 
@@ -120,12 +121,13 @@ def _upcoming_periods(village_data: VillageData) -> tuple[UpcomingPeriod, ...]:
     expected = expected_items(village_data)
     periods = coming_of(village_data.village, village_data.config, village_data.checked_village.as_of)
     package = village_data.checked_village.package
-    return tuple(
-        coming
-        for coming in periods
-        if (coming.due.is_binding or coming.item.name in expected)
-        and all(line.stem != coming.period.text for line in nil_lines(package, coming.item.name))
-    )
+    upcoming = []
+    for coming in periods:
+        if not coming.due.is_binding and coming.item.name not in expected:
+            continue
+        if all(line.stem != coming.period.text for line in nil_lines(package, coming.item.name)):
+            upcoming.append(coming)
+    return tuple(upcoming)
 
 
 def _by_day(lines: Iterable[ListLink]) -> tuple[ListLink, ...]:

@@ -1,4 +1,4 @@
-"""A village's categories, and the rows of their pages: each item with what it says now, in short."""
+"""A village's categories, and the rows of their pages: each item with a summary of its current state."""
 
 from __future__ import annotations
 
@@ -47,19 +47,18 @@ _ICONS = {
 
 
 class CategoryRow(NamedTuple):
-    """An item, or one of its schemes, that leads to its newest record.
-
-    ``note`` names that record, for a row without ``answer``. ``missing`` is a period that is still to be
-    disclosed. ``periods`` leads to the item's other periods, if there are any.
-    """
+    """An item, or one of its schemes, with a link to its newest record."""
 
     title: str
     icon: str
     url: str
     answer: Answer | None
+    # Names the newest record, for a row without an ``answer``.
     note: str
     chip: Badge | None
+    # A period that is still to be disclosed.
     missing: ListLink | None = None
+    # The link to the item's other periods, if there are any.
     periods: ListLink | None = None
     # What a scheme paid in the whole year, if ``note`` has only some of the year's batches.
     year_total: str = ""
@@ -78,11 +77,9 @@ def category_rows(village_data: VillageData, item: DisclosureItem) -> Iterator[C
     obligations = [duty for duty in village_data.checked_village.obligations if duty.item.name == item.name]
     has_several = bool(item.schemes) or item.cadence == "standing"
     newest: dict[str, Obligation] = {}
+    begun = [duty for duty in obligations if village_data.has_come(duty.period.start)]
     coming = [duty for duty in obligations if not village_data.has_come(duty.period.start)]
-    for obligation in (
-        *(duty for duty in obligations if village_data.has_come(duty.period.start)),
-        *reversed(coming),
-    ):
+    for obligation in (*begun, *reversed(coming)):
         if obligation.resource is not None:
             newest.setdefault(text_key(obligation.resource) if has_several else "", obligation)
     listed = list(newest.values()) or obligations[:1]
@@ -152,19 +149,24 @@ def _row(
             title = payment.title
         if payment.total:
             name = _("{span}: {text}").format(span=name, text=payment.total)
-    if answer is not None and (answer.name == ROWS or (item.is_private and answer.name != NIL)):
+    is_nil = answer is not None and answer.name == NIL
+    if answer is not None and not is_nil and (answer.name == ROWS or item.is_private):
         answer = None
+    if answer is not None and not (resource and resource.is_held_back):
+        url = answer.url
+    if resource is None and line.note:
+        name = _("{span}: {text}").format(span=name, text=line.note)
     is_usual = line.chip is not None and line.chip.tone is Tone.OK and (answer or not line.chip.due)
+    chip = None if is_usual or is_nil else line.chip
+    total = year_total(village_data, resource) if resource and item.pays_in_batches else ""
     return CategoryRow(
         title=title,
         icon=_ICONS.get(item.name) or category_icon(item.category),
-        url=answer.url if answer is not None and not (resource and resource.is_held_back) else url,
+        url=url,
         answer=answer,
-        note=name
-        if resource is not None or not line.note
-        else _("{span}: {text}").format(span=name, text=line.note),
-        chip=None if is_usual or (answer is not None and answer.name == NIL) else line.chip,
-        year_total=year_total(village_data, resource) if resource and item.pays_in_batches else "",
+        note=name,
+        chip=chip,
+        year_total=total,
         doubts=doubts,
     )
 

@@ -24,7 +24,7 @@ def corrected_rows(
     if resource.path in regrouped:
         return current_rows(regrouped[resource.path], table, part)
     corrections = own_corrections(village_data, resource.path)
-    # Across a version that cannot be compared, nobody knows which row was which.
+    # Rows cannot be traced across a version that cannot be compared.
     if (
         not corrections
         or resource.item.is_private
@@ -51,11 +51,11 @@ def row_fragment(village_data: VillageData, resource: Resource, correction: Corr
 
 def changes_only_current_rows(village_data: VillageData, resource: Resource, correction: Correction) -> bool:
     """Return whether a correction did nothing but change rows that are still on the page."""
-    if correction.meanings or any(
-        table.is_replaced or any(column_lines(table.difference.columns))
-        for table in correction.changes.tables
-    ):
+    if correction.meanings:
         return False
+    for table in correction.changes.tables:
+        if table.is_replaced or any(column_lines(table.difference.columns)):
+            return False
     lives = village_data.once(_rows_by_anchor, resource).values()
     changed = sum(
         version.made.changes is correction.changes and version.kind == "changed"

@@ -43,11 +43,13 @@ _LONGEST_BRIEF = 80
 
 
 def is_news(correction: Correction) -> bool:
-    """Return whether a correction is told beyond its page: a list of persons and an update are not."""
+    """Return whether a correction is reported beyond its page. Lists of persons and updates are not."""
     if correction.is_progress:
         return False
     item = correction.subject.item
-    return not ((item is not None and item.is_private) or (correction.is_update and correction.reason))
+    if item is not None and item.is_private:
+        return False
+    return not (correction.is_update and correction.reason)
 
 
 def correction_news(village_data: VillageData) -> list[CorrectionNews]:
@@ -138,11 +140,11 @@ def _changed_amount(village_data: VillageData, correction: Correction) -> tuple[
 
 def _removes_text(table: TableChange) -> bool:
     """Return whether a row was deleted, or a cell lost free text."""
+    if table.entered.removed:
+        return True
     fields = {field.name: field for field in table.schema.fields}
     replaced = (cell for row in table.entered.changed for cell in row.cells if cell.before not in cell.after)
-    return bool(table.entered.removed) or not all(
-        cell.column in fields and is_plain(fields[cell.column], cell.before) for cell in replaced
-    )
+    return not all(cell.column in fields and is_plain(fields[cell.column], cell.before) for cell in replaced)
 
 
 def _record_id(correction: Correction, view: CorrectionView) -> str:

@@ -44,18 +44,19 @@ _LONGEST_HEADLINE = 90
 
 
 class CorrectionCard(NamedTuple):
-    """One mistake. ``notes`` are shown beside the ``values``, and ``details`` are folded away.
-
-    ``headline`` is "" if the record's title serves as one. ``statements`` had the same mistake.
-    """
+    """One mistake on the page of corrections."""
 
     view: CorrectionView
     topic: Topic
     label: str
+    # "" if the record's title serves as the headline.
     headline: str
+    # Shown beside the ``values``.
     notes: tuple[str, ...]
     values: tuple[ComparedValue, ...]
+    # Folded away.
     details: tuple[str, ...]
+    # The corrections of the statements that had the same mistake.
     statements: tuple[CorrectionView, ...] = ()
     # Set on the first card of each topic.
     anchor: str = ""

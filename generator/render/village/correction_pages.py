@@ -95,21 +95,23 @@ _UNATTRIBUTED = Attribution()
 
 
 class CorrectionView(NamedTuple):
-    """One correction: a heading, its reason, summary lines (``sums``), and the old and new values by row.
+    """One correction, worded for a page."""
 
-    ``title`` and ``url`` lead to the record's page; ``is_unexplained`` means that a reason is missing.
-    ``source`` says how far the heading can be trusted. ``effects`` are the sums that follow from the rows.
-    """
-
+    # The title and address of the record's page.
     title: str
     url: str
     heading: str
     reason: str
+    # The correction needs a reason, and has none.
     is_unexplained: bool
+    # The summary lines.
     sums: tuple[str, ...]
+    # A sentence for each changed row, with its old and new values.
     rows: tuple[str, ...]
     commit: str
+    # Says how far the heading can be trusted.
     source: str = ""
+    # Those of the ``sums`` that follow from the rows.
     effects: tuple[str, ...] = ()
     # The folded rows of a withdrawn record. Only the page of corrections has them.
     former: FormerView | None = None
@@ -186,9 +188,8 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
     No cell is shown of a held-back record or of a list of persons. Any cell, old or new, that seems to hold
     personal data is redacted.
     """
-    resource = next(
-        (r for r in village_data.checked_village.package.resources if r.path == correction.path), None
-    )
+    resources = village_data.checked_village.package.resources
+    resource = next((record for record in resources if record.path == correction.path), None)
     hides_cells = resource is None or resource.is_withheld
     office_phones = offices_of(village_data)
     rows = [] if hides_cells else list(islice(row_sentences(correction, office_phones, in_unit), most))
@@ -216,9 +217,19 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
     effects = tuple(line for line in summary if line not in rows)
     attribution = _attribution(correction, office_phones)
     heading = (attribution.day, attribution.makers, correction.kind_title, attribution.review)
+    if resource is None:
+        title = _title(village_data, correction)
+        url = ""
+        fragment = ""
+        has_only_current_rows = False
+    else:
+        title = resource.title
+        url = village_data.resource_url(resource)
+        fragment = row_fragment(village_data, resource, correction)
+        has_only_current_rows = changes_only_current_rows(village_data, resource, correction)
     return CorrectionView(
-        title=_title(village_data, correction) if resource is None else resource.title,
-        url=village_data.resource_url(resource) if resource is not None else "",
+        title=title,
+        url=url,
         heading=" · ".join(filter(None, heading)),
         attribution=attribution,
         reason=reason_text(correction, office_phones),
@@ -236,9 +247,8 @@ def correction_view(village_data: VillageData, correction: Correction, most: int
         source=_source(correction),
         effects=effects,
         headline="" if rows == [headline] else headline,
-        has_only_current_rows=resource is not None
-        and changes_only_current_rows(village_data, resource, correction),
-        fragment=row_fragment(village_data, resource, correction) if resource is not None else "",
+        has_only_current_rows=has_only_current_rows,
+        fragment=fragment,
     )
 
 
@@ -259,7 +269,7 @@ def _attribution(correction: Correction, office_phones: frozenset[str]) -> Attri
 
 
 def _source(correction: Correction) -> str:
-    """Return that the heading's role is a claim, and the hashes of a list; no account is public."""
+    """Return the note that the heading's role is unverified, and a list's hashes. Accounts stay private."""
     claim = _("The role above is as stated in the commit") if correction.commit and correction.role else ""
     return join_statements(filter(None, (claim, *_list_digests(correction))))
 
@@ -348,12 +358,12 @@ def _list_digests(correction: Correction) -> Iterator[str]:
                 yield f"{translate_message(LIST_DIGEST)} {cell.before[:_DIGITS]} → {cell.after[:_DIGITS]}"
 
 
-# The file beside the page of corrections that lists every version which is no longer public.
-# ``cunwu verify`` compares it with the publication log: a site that omits a version hides a correction.
-
-
 def replaced_file(village_data: VillageData) -> Iterator[File]:
-    """Yield the file that lists the village's replaced versions, if its corrections are known."""
+    """Yield the file that lists the village's replaced versions, if its corrections are known.
+
+    ``cunwu verify`` compares the file with the publication log, because a site that omits a version hides a
+    correction.
+    """
     if village_data.corrections.is_known or village_data.corrections.replaced:
         versions = [
             {"record": version.path, "sha256": version.digest, "line": version.line}

@@ -184,6 +184,4 @@ def last_update(village_data: VillageData) -> date | None:
     """Return the latest date on which a record is known to have been posted or corrected."""
     dates = [_posted_on(village_data, obligation) for obligation in village_data.obligations.values()]
     dates += [entry.day for entry in village_data.corrections.entries]
-    return max(
-        (candidate for candidate in dates if candidate and village_data.has_come(candidate)), default=None
-    )
+    return max(filter(village_data.has_come, filter(None, dates)), default=None)

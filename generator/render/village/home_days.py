@@ -73,12 +73,12 @@ def _with_changes(
             if later.path not in listed:
                 listed.add(later.path)
                 days[None, later.path] = _without_day(village_data, later, entry.line.last)
-        # A change that gives as many days of its own replaces them.
+        # A change that announces at least as many dates replaces the original dates.
         if any(len(announced_days(change)) >= len(announced_days(resource)) > 0 for change in changes):
             continue
         key = (entry.line.day, entry.line.title)
         if days.setdefault(key, entry).line.url != entry.line.url:
-            # The lists of one day share a line, which leads to them all.
+            # The lists of one date share a line, which links to their item's page.
             days[key] = entry._replace(
                 line=entry.line._replace(url=village_data.item_url(resource.item.name))
             )
@@ -97,7 +97,7 @@ def _new_notices(village_data: VillageData, listed: Container[str]) -> Iterator[
 
 
 def _without_day(village_data: VillageData, document: Resource, last: date | None) -> HomeDay:
-    """Return a notice or meeting shown until ``last``. Its own date is no day to remember."""
+    """Return a notice or meeting that is shown until ``last``. Its own date is not a date to remember."""
     posted = day_of(document)
     is_notice = document.item.name == NOTICE
     when = near_day(village_data, posted)
@@ -116,11 +116,13 @@ def _marked(village_data: VillageData, resource: Resource, text: str) -> str:
 def in_view(village_data: VillageData, days: Sequence[HomeDay]) -> int:
     """Return how many lines it takes to show the nearest coming days. A single line is never folded."""
     dated = sorted(
-        (home_day.line.day, at)
-        for at, home_day in enumerate(days, 1)
+        (home_day.line.day, position)
+        for position, home_day in enumerate(days, 1)
         if home_day.has_day and home_day.line.day
     )
-    coming = [at for day, at in dated if len(days) > DAYS_IN_VIEW + 1 and not village_data.is_past(day)]
+    coming = [
+        position for day, position in dated if len(days) > DAYS_IN_VIEW + 1 and not village_data.is_past(day)
+    ]
     count = max([DAYS_IN_VIEW, *coming[:DAYS_IN_VIEW]])
     return count + 1 if len(days) == count + 1 else count
 
@@ -167,7 +169,7 @@ def _reminder_days(
     named = [name for name in table.values if f"{{{name}}}" in reminder.text]
     for record in table.records():
         day = record[reminder.column]
-        # A payment of nothing is no event.
+        # A payment of 0 is not announced.
         if day is not None and not any(record[name] == 0 for name in named):
             yield day, table, record
 
@@ -202,9 +204,9 @@ def _is_current(village_data: VillageData, kind: str, day: date) -> bool:
 def near_day(village_data: VillageData, value: date) -> str:
     """Return a day as the home page prints it: without its year only during that year."""
     has_begun = village_data.has_come(date(value.year, 1, 1))
-    return (
-        month_day(value) if has_begun and not village_data.is_past(date(value.year, 12, 31)) else day(value)
-    )
+    if has_begun and not village_data.is_past(date(value.year, 12, 31)):
+        return month_day(value)
+    return day(value)
 
 
 def _when(kind: str, day: str) -> str:

@@ -105,9 +105,9 @@ def home_money(village_data: VillageData, ledger: str | None) -> HomeMoney | Non
     """Return the money by the item ``ledger`` and by statements; None if nothing of it is published."""
     answers = {answer.name: answer for answer in item_answers(village_data, ledger)} if ledger else {}
     years = ledger_years(village_data)
-    summaries = [summary for year in reversed(years) for summary in year.summaries] or published_summaries(
-        village_data, ledger or ""
-    )
+    summaries = [summary for year in reversed(years) for summary in year.summaries]
+    if not summaries:
+        summaries = published_summaries(village_data, ledger or "")
     if not summaries:
         return None
     last = by_period(summaries)[-1]
@@ -208,14 +208,10 @@ def published_summaries(village_data: VillageData, item: str) -> list[LedgerSumm
 
 def _last_balance(village_data: VillageData, of_ledger: Answer | None, end: date) -> Answer | None:
     """Return the newest balance that the ledger or a statement knows, or else why the newest has none."""
-    periods = groupby(
-        (summary.resource for summary in published_summaries(village_data, STATEMENTS)),
-        lambda summary: summary.period,
-    )
-    answers = filter(
-        None,
-        (of_ledger, *(balance_answer(village_data, list(period_files)) for _period, period_files in periods)),
-    )
+    statements = [summary.resource for summary in published_summaries(village_data, STATEMENTS)]
+    answers = [of_ledger] if of_ledger else []
+    for _period, files in groupby(statements, lambda statement: statement.period):
+        answers.append(balance_answer(village_data, list(files)))
     best = max(answers, key=lambda answer: (answer.value is not None, answer.end), default=None)
     return best._replace(heading=_("Balance at the time")) if best and best.end < end else best
 
@@ -249,13 +245,15 @@ def latest_year(village_data: VillageData) -> tuple[list[LedgerSummary], int, li
     """Return the summaries of the newest year with figures, that year, and what is held back in it."""
     name = main_ledger_item(village_data)
     resources = village_data.items.get(name, ()) if name else ()
-    summarised = [r for r in resources if r.path in village_data.summaries]
+    summarised = [resource for resource in resources if resource.path in village_data.summaries]
     held_back = only_held_back(resources)
     if not summarised:
         return [], village_data.now("year").start.year, held_back
     year = summarised[-1].period.end.year
-    summaries = [village_data.summaries[r.path] for r in summarised if r.period.end.year == year]
-    return summaries, year, [r for r in held_back if r.period.end.year >= year]
+    summaries = [
+        village_data.summaries[resource.path] for resource in summarised if resource.period.end.year == year
+    ]
+    return summaries, year, [resource for resource in held_back if resource.period.end.year >= year]
 
 
 def left_out_periods(village_data: VillageData, money: HomeMoney | None = None) -> Iterator[str]:
@@ -287,16 +285,14 @@ def left_out_periods(village_data: VillageData, money: HomeMoney | None = None) 
     if skipped := skipped_remark(village_data, newest):
         yield skipped
     counted = [summary.resource.period for bill in ledger_years(village_data) for summary in bill.summaries]
-    gaps = [
-        obligation.period
-        for obligation in reversed(village_data.checked_village.obligations)
-        if obligation.item.name == ledger
-        and obligation.is_open
-        and obligation.resource is None
-        and obligation.period.end.year >= year
-        and not any(map(obligation.period.overlaps, (*counted, *named)))
-        and (obligation.period < last or (obligation.state is ObligationStatus.OVERDUE and not is_marked_old))
-    ]
+    gaps = []
+    for obligation in reversed(village_data.checked_village.obligations):
+        is_missing = obligation.item.name == ledger and obligation.is_open and obligation.resource is None
+        period = obligation.period
+        if not is_missing or period.end.year < year or any(map(period.overlaps, (*counted, *named))):
+            continue
+        if period < last or (obligation.state is ObligationStatus.OVERDUE and not is_marked_old):
+            gaps.append(period)
     if withdrawn := [gap for gap in gaps if was_withdrawn(village_data, ledger, gap)]:
         yield withdrawn_notice(join_list(gap.title for gap in withdrawn))
     gaps = [gap for gap in gaps if gap not in withdrawn]

@@ -81,6 +81,14 @@ def home_page(
     overdue = list(overdue_lines(village_data))
     under_way = project_under_way(village_data)
     averages = household_lines(village_data)
+    missing = overdue
+    if not overdue and not money:
+        missing = list(islice(missing_disclosures(village_data), _MOST_LINES))
+    year = [MenuEntry(entry.title, "", entry.url, "chart") for entry in year_entry(village_data)]
+    village_links = []
+    for link in villages:
+        note = link.note and translate_message(link.note)
+        village_links.append(link._replace(title=latin_name(link.title, link.url), note=note))
     content = renderer.content(
         "home.html.j2",
         url,
@@ -96,23 +104,15 @@ def home_page(
         withdrawn=list(islice(recent_withdrawals(village_data, subjects), _MOST_LINES)),
         days=days,
         days_in_view=in_view(village_data, days),
-        missing=overdue if overdue or money else list(islice(missing_disclosures(village_data), _MOST_LINES)),
+        missing=missing,
         calculator=calculator,
         project=under_way or _last_project(village_data),
         picture=under_way.thumbnail if under_way else None,
         dropped_projects=dropped_things(village_data, "projects")[:_MOST_LINES],
-        year=[
-            MenuEntry(nav_entry.title, "", nav_entry.url, "chart") for nav_entry in year_entry(village_data)
-        ],
+        year=year,
         categories=_other_categories(village_data, subjects),
         pages=list(_other_pages(village_data)),
-        villages=[
-            list_link._replace(
-                title=latin_name(list_link.title, list_link.url),
-                note=list_link.note and translate_message(list_link.note),
-            )
-            for list_link in villages
-        ],
+        villages=village_links,
         figures_url=township_figures_url(village.township) if village.kind == "township" else "",
         late_url=township_punctuality_url(village.township),
         rates=() if subjects else list(leading_rates(headline_rates(village_data))),
@@ -176,12 +176,15 @@ def _other_categories(village_data: VillageData, subjects: list[Subject]) -> lis
     order = dict.fromkeys((*(urls[name] for name in first if name in urls), *entries))
     # A tile with a subject's name would look like a second link to that subject.
     names = {subject.name for subject in subjects}
-    return [
-        entry._replace(title=_("{subject}: all records").format(subject=entry.title))
-        if entry.title in names
-        else entry
-        for entry in (entries[url] for url in order if url in entries)
-    ]
+    tiles = []
+    for url in order:
+        if url not in entries:
+            continue
+        entry = entries[url]
+        if entry.title in names:
+            entry = entry._replace(title=_("{subject}: all records").format(subject=entry.title))
+        tiles.append(entry)
+    return tiles
 
 
 def _other_pages(village_data: VillageData) -> Iterator[MenuEntry]:

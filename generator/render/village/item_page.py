@@ -71,23 +71,22 @@ class ChartGroup(NamedTuple):
 
 
 class ItemView(NamedTuple):
-    """One item's page: the question that it answers, links to its periods, and charts over time.
-
-    ``remarks`` say which periods the charts leave out. ``asking`` is the panel for readers' questions.
-    ``things`` link to the pages of the item's subjects, such as a road or a contract. An item that counts
-    money has a ``history``, which the page draws instead of ``charts``.
-    """
+    """One item's page: the question that it answers, links to its periods, and charts over time."""
 
     title: str
     question: str
     description: str
     lines: tuple[ListLink, ...]
     charts: tuple[ChartGroup, ...]
+    # Say which periods the charts leave out.
     remarks: tuple[str, ...]
     basis: tuple[tuple[str, str], ...]
     dictionary_url: str
+    # The panel for readers' questions.
     asking: AskingView | None = None
+    # Links to the pages of the item's subjects, such as a road or a contract.
     things: tuple[ListLink, ...] = ()
+    # Only an item that counts money has a history, which the page draws instead of ``charts``.
     history: LedgerHistory | None = None
     calculator: CalculatorView | None = None
     guides: tuple[GuideView, ...] = ()
@@ -159,8 +158,9 @@ def _category_answers(village_data: VillageData, items: Sequence[DisclosureItem]
 
 
 def _asked(village_data: VillageData, category: str) -> Iterator[ListLink]:
-    """Yield the ways from a category to the calculator and to its items' guides."""
-    items = [v[-1] for v in village_data.config.catalogue.versions.values() if v[-1].category == category]
+    """Yield the links from a category to the calculator and to its items' guides."""
+    newest = (versions[-1] for versions in village_data.config.catalogue.versions.values())
+    items = [item for item in newest if item.category == category]
     if any(item.entitlement for item in items) and has_rates(village_data):
         entry = entitlement_entry(village_data)
         yield ListLink(entry.title, "", None, entry.url)
@@ -187,6 +187,7 @@ def item_view(village_data: VillageData, item: DisclosureItem) -> ItemView:
     # The schema of rules speaks of the text in force. Only the answer knows whether an edition is in force.
     is_rules = item.name == RULES
     category = _("{subject}: all records").format(subject=village_data.category_title(item.category))
+    basis = tuple((named, translate_term(summary)) for summary, named in cited.items())
     return ItemView(
         title=item.shown_title,
         question="" if is_rules else translate_term(item.question),
@@ -194,7 +195,7 @@ def item_view(village_data: VillageData, item: DisclosureItem) -> ItemView:
         lines=tuple(_lines(village_data, obligations)),
         charts=() if history else tuple(comparison_charts(village_data, obligations)),
         remarks=tuple(_remarks(village_data, item)),
-        basis=tuple((named, translate_term(summary)) for summary, named in cited.items()),
+        basis=basis,
         dictionary_url=f"dictionary/{item.name}/",
         asking=item_asking(village_data, item),
         answer=card_of(item_lead(village_data, item.name)),
@@ -252,7 +253,7 @@ def _remarks(village_data: VillageData, item: DisclosureItem) -> Iterator[str]:
             yield _("{title} is awaiting correction and is not counted below").format(
                 title=held_title(village_data, resource)
             )
-    # The page's lead already speaks for the newest period.
+    # The page's lead already covers the newest period.
     earlier = [resource for resource in resources if resource.period != resources[-1].period]
     if skipped := skipped_remark(village_data, earlier):
         yield skipped

@@ -48,25 +48,25 @@ _MOST_RATES = 3
 
 
 class PaymentsView(NamedTuple):
-    """The head of a list: ``figures`` are its rates or its kinds of aid, as (label, number, unit).
-
-    ``subtotals`` are (group, count, sum). ``last_day`` is "" unless the list is on display.
-    The ``script`` brings the terms of ``scheme`` in ``year`` from the county's page at ``standards_url``.
-    ``name_box`` is the script that finds a name, if the list shows full names. A phone remembers the chosen
-    group for the ``village`` with this slug.
-    """
+    """The head of a list of payments to households."""
 
     scheme: str
     year: int
+    # The list's rates, or its kinds of aid, as (label, number, unit).
     figures: tuple[tuple[str, str, str], ...]
     rows: str
     total: str
+    # "" unless the list is on display.
     last_day: str = ""
+    # Each group's (name, count, sum).
     subtotals: tuple[tuple[str, str, str], ...] = ()
     notice: Markup = Markup()
+    # The county's page of rates, from which ``script`` fetches the terms of ``scheme`` in ``year``.
     standards_url: str = ""
     script: str = ""
+    # The script that finds a name, if the list shows full names.
     name_box: str = ""
+    # The slug under which a phone remembers the chosen group.
     village: str = ""
 
     @property
@@ -100,10 +100,12 @@ def payments_view(village_data: VillageData, resource: Resource) -> PaymentsView
     scheme = scheme_of(village_data, resource)
     last_day = _last_day(village_data, resource)
     has_full_names = bool(last_day) and resource.item.name_display.during == "full"
+    scheme_name = translate_term(scheme.name) if scheme else resource.subject
+    figures = kinds or tuple(_rate_figures(_rates(table)))
     return PaymentsView(
-        scheme=translate_term(scheme.name) if scheme else resource.subject,
+        scheme=scheme_name,
         year=resource.period.start.year,
-        figures=kinds or tuple(_rate_figures(_rates(table))),
+        figures=figures,
         rows=_count(len(table)),
         total=total,
         last_day=last_day,
@@ -121,8 +123,9 @@ def closed_view(resource: Resource, totals: Totals) -> PaymentsView | None:
     rates = {measure: [rate] for measure, rate in totals.standard.items()}
     figures = tuple(_rate_figures(rates))
     total = list_total(resource)
-    view = PaymentsView(resource.subject, resource.period.start.year, figures, _count(totals.rows), total)
-    return view if total and (not rates or _has_rate_in_yuan(resource.table)) else None
+    if not total or (rates and not _has_rate_in_yuan(resource.table)):
+        return None
+    return PaymentsView(resource.subject, resource.period.start.year, figures, _count(totals.rows), total)
 
 
 def list_total(resource: Resource) -> str:
@@ -172,7 +175,7 @@ def payment_doubts(village_data: VillageData, resource: Resource, period: Period
 def subsidy_statement(village_data: VillageData) -> Answer | None:
     """Return the newest year's subsidies, or the newest list if the year has only one scheme.
 
-    Of a list, only what its commitment holds is used: whoever verifies the home page has no lists.
+    Only a list's commitment is used, because the home page is verified without the lists.
     """
     lists = _ranked_lists(village_data)
     newest = lists[0] if lists else None
@@ -202,7 +205,7 @@ def newest_year_statement(village_data: VillageData) -> Answer | None:
         return year_statement(village_data, year)
     if first.total(year) is None:
         return year_statement(village_data, year) if has_table else None
-    # A rate is what a reader wants first. Otherwise one round's sum must not pass for the scheme's.
+    # Readers want a rate first. Without one, the sum of a single round must not be taken for the scheme's.
     latest = first.latest_regular
     has_rate = latest is not None and bool(latest.rates or latest.usual_rates)
     has_rounds = len({batch.period for batch in lists}) > 1
@@ -346,13 +349,9 @@ def _rate_figures(rates: Mapping[str, list[Decimal]]) -> Iterator[tuple[str, str
         if len(steps) > _MOST_RATES:
             yield _("Rate"), *yuan_and_unit(f"{unrounded(steps[0])}–{unrounded(steps[-1])}", measure)
         else:
-            yield from (
-                (
-                    _count(paid.count(step)) if steps[1:] else _("Rate"),
-                    *yuan_and_unit(unrounded(step), measure),
-                )
-                for step in steps
-            )
+            for step in steps:
+                label = _count(paid.count(step)) if len(steps) > 1 else _("Rate")
+                yield label, *yuan_and_unit(unrounded(step), measure)
 
 
 def _count(rows: int) -> str:

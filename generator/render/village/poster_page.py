@@ -63,12 +63,7 @@ class DigestText:
 
 @dataclass(frozen=True, slots=True)
 class PosterView:
-    """A poster: the web page's view, reduced to what is printed.
-
-    ``left_out`` says what is not printed and where it is; ``address`` and ``code`` are "" in a county without
-    an address on the web. ``log_head`` is the start of the hash of the publication log's newest line.
-    ``code`` is the QR code as SVG, ``explained`` the URL of the page that explains it.
-    """
+    """A poster: the web page's view, reduced to what is printed."""
 
     page: PeriodView
     heading: str
@@ -76,15 +71,20 @@ class PosterView:
     is_demo: bool
     is_wide: bool
     totals: tuple[str, ...]
+    # Says what is not printed, and where to find it.
     left_out: str
     signatures: tuple[Signature, ...]
     display: str
     proof: DigestText | None
+    # The page's URL. This and the next two fields are "" in a county without a ``site_url``.
     address: str
+    # The URL of the page that explains the QR code.
     explained: str
+    # The QR code as SVG.
     code: Markup
     reference: str
     contacts: tuple[tuple[str, str, str], ...]
+    # The start of the hash of the publication log's newest entry.
     log_head: str = ""
 
 
@@ -141,12 +141,16 @@ def poster_view(
     printed_table = None
     if listed is not None and layout is not None:
         printed_table = _table_html(resource, listed, layout)
+    printed_page = replace(
+        page,
+        rows=replace(page.rows, table=printed_table),
+        document=replace(page.document, blocks=page.blocks if fits else ()),
+    )
+    offices = tuple(
+        (translate_term(office.title), office.phone, translate_term(office.hours)) for office in contacts[:1]
+    )
     return PosterView(
-        page=replace(
-            page,
-            rows=replace(page.rows, table=printed_table),
-            document=replace(page.document, blocks=page.blocks if fits else ()),
-        ),
+        page=printed_page,
         heading=site_name(village_data),
         foot=f"{place_name(village_data.village)} {page.title}",
         is_demo=settings.is_demo,
@@ -160,7 +164,7 @@ def poster_view(
         explained=f"{site}about-qr/" if site else "",
         code=qr_svg(address, _("QR code of this page's address")) if address else Markup(""),
         reference=reference_of(resource),
-        contacts=tuple((translate_term(c.title), c.phone, translate_term(c.hours)) for c in contacts[:1]),
+        contacts=offices,
         log_head=_grouped(log_head[:_HEAD_DIGITS]),
     )
 

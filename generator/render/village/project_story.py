@@ -86,6 +86,8 @@ def project_story(village_data: VillageData, project_id: ThingId) -> ProjectStor
     facts = list(_other_amounts(project, progress, funding))
     if builder and not is_built_by_winner:
         facts.append(AnswerLine(translate_term(_BUILDER), builder))
+    # Only a tender shows that the cell names one firm, and is not a phrase such as "local craftsmen".
+    other_works = _other_works(village_data, project) if is_built_by_winner else ()
     return ProjectStory(
         title=project.title,
         url=village_data.thing_url(project_id),
@@ -100,8 +102,7 @@ def project_story(village_data: VillageData, project_id: ThingId) -> ProjectStor
         funding=funding,
         tenders=tenders,
         is_built_by_winner=is_built_by_winner,
-        # Only a tender shows that the cell names one firm, and is not a phrase such as "local craftsmen".
-        other_works=_other_works(village_data, project) if is_built_by_winner else (),
+        other_works=other_works,
     )
 
 

@@ -73,18 +73,19 @@ _DISPLAY_CHECKS = ("total", "running_balance", "continuity", "cross_total", "bal
 
 
 class CountyAppearance(NamedTuple):
-    """Digests of a county's own files: ``setup`` of all, ``frame`` of those that reach every page.
+    """Digests of a county's custom files."""
 
-    ``templates`` has one for each template that may render a data file's page, by its name. If the county
-    uses the program's schemas, ``built_in`` is their digest, and ``own_schemas`` are the paths of those that
-    it has added or changed. ``values`` have a digest for each kind of file, by which a change is named.
-    """
-
+    # The digest of all of them.
     setup: str
+    # The digest of those that affect every page.
     frame: str
+    # The name and digest of each template that may render a data file's page.
     templates: tuple[tuple[str, str], ...] = ()
+    # The digest of the program's schemas, if the county uses them.
     built_in: str = ""
+    # The paths of the schemas that the county has added to those, or changed.
     own_schemas: tuple[str, ...] = ()
+    # A digest for each kind of file, so that a change can be named.
     values: SettingValues = {}
 
 
@@ -245,9 +246,9 @@ def _without_spaces(html: str) -> str:
 def _unconditional(options: Mapping[str, object]) -> Mapping[str, object]:
     """Return a check without its rules for categories that a village need not use."""
     rules = options.get("rules")
-    return (
-        {"rules": [rule for rule in rules if "if_used" not in rule]} if isinstance(rules, list) else options
-    )
+    if not isinstance(rules, list):
+        return options
+    return {"rules": [rule for rule in rules if "if_used" not in rule]}
 
 
 def _contents(view: PeriodView) -> Iterator[str]:
@@ -265,7 +266,7 @@ def _page_rules(village_data: VillageData, resource: Resource, hidden: set[str])
     item = resource.item
     articles = legal_basis_of(item, resource.village.kind, village_data.config, resource.period.end)
     basis = [article.digested_citation for article in articles]
-    # To list the name that a slug spells anyway changes no page.
+    # A name that the slug spells anyway changes no page, so it is left out of the digest.
     name = item.schemes.get(resource.slug, "")
     scheme = "" if name and slug_of(name, {}) == resource.slug else name
     titles = (item.title, scheme, item.layout, item.category)
@@ -273,7 +274,7 @@ def _page_rules(village_data: VillageData, resource: Resource, hidden: set[str])
     has_counts = resource.path in village_data.summaries or _is_uncounted_account(resource)
     question = "" if has_counts else item.question
     names = (item.name_display.during, item.name_display.after) if item.is_private else ()
-    # As written in YAML: the publication log holds this digest, whatever becomes of the classes.
+    # The checks are digested as written in YAML, so that the logged digest survives changes to their classes.
     written = item.written_checks
     checks = [(name, _unconditional(written[name])) for name in _DISPLAY_CHECKS if name in written]
 
@@ -340,9 +341,9 @@ def money_aspect(
         factor = money_factor(summary.unit) or ZERO
         totals["income"] = factor * total_of(summary.accounts, "money_in")
         totals["expense"] = factor * total_of(summary.accounts, "money_out")
-    if summary is None:
+    else:
         for table in (resource.table, *resource.parts.values()):
-            columns = [f for f in _money_columns(table) if not f.is_derived]
+            columns = [field for field in _money_columns(table) if not field.is_derived]
             roles = ("amount",) if resource.item.is_private else MONEY_ROLES
             counted = [field for field in columns if field.role in roles]
             for field in counted or (() if resource.item.is_private else columns[-1:]):
@@ -364,8 +365,12 @@ def _is_uncounted_account(resource: Resource) -> bool:
 
 
 def _money_columns(table: Table) -> list[Field]:
-    # What bypassed the books is a part of another column.
-    return [f for f in table.schema.fields if f.is_numeric and money_factor(f.unit) and f.role != "off_books"]
+    # Money that bypassed the books is already included in another column.
+    return [
+        field
+        for field in table.schema.fields
+        if field.is_numeric and money_factor(field.unit) and field.role != "off_books"
+    ]
 
 
 def _gross_amount(resource: Resource) -> str:
@@ -373,10 +378,10 @@ def _gross_amount(resource: Resource) -> str:
     fields = _money_columns(resource.table)
     if resource.item.is_private or len(fields) < 2 or any(field.role in MONEY_ROLES for field in fields):
         return ""
-    columns = [
-        [(money_factor(field.unit) or ZERO) * abs(amount) for amount in resource.table.amounts(field.name)]
-        for field in fields
-    ]
+    columns = []
+    for field in fields:
+        factor = money_factor(field.unit) or ZERO
+        columns.append([factor * abs(amount) for amount in resource.table.amounts(field.name)])
     return f"{sum(map(max, *columns), ZERO):.2f}"
 
 
@@ -391,7 +396,7 @@ def _carried_forward(resource: Resource) -> str:
 
 
 def _set_apart(village_data: VillageData, resource: Resource) -> str:
-    """Return how many 元 the village's own words keep out of income and expense, and a digest of as what."""
+    """Return the yuan that custom categories keep out of the sums, and a digest of their meanings."""
     words = words_set_apart(resource)
     table = resource.table
     if words:
@@ -402,11 +407,13 @@ def _set_apart(village_data: VillageData, resource: Resource) -> str:
     if not words:
         return ""
     sides = [field for field in _money_columns(table) if field.role in MONEY_ROLES]
-    amounts = (
-        (money_factor(f.unit) or ZERO) * (table.column(f.name)[row] or ZERO) for f in sides for row in words
-    )
+    total = ZERO
+    for field in sides:
+        factor = money_factor(field.unit) or ZERO
+        for row in words:
+            total += abs(factor * (table.column(field.name)[row] or ZERO))
     meant = [(row, standard) for row, (_word, standard) in words.items()]
-    return f"{sum(map(abs, amounts), ZERO):.2f}/{aspect_digest(meant)}"
+    return f"{total:.2f}/{aspect_digest(meant)}"
 
 
 def _sum(table: Table, name: str) -> Decimal:
@@ -434,14 +441,16 @@ def _cells(village_data: VillageData, resource: Resource, obligation: Obligation
     ]
     newly_known = english_category_lines(resource, village_data.checked_village.package.words)
     newly_known |= lines_read_by_chart(resource)
-    warnings = [
-        (finding.code, finding.place.line, finding.place.column, str(finding.facts.get("limit", "")))
-        for finding in public_warnings(_with_waived(resource))
+    warnings = []
+    for finding in public_warnings(_with_waived(resource)):
         # A note on a mistake that a newer version has found changes none of the record's facts.
-        if finding.code != NOTE
+        if finding.code == NOTE:
+            continue
         # Version 0.5 knew neither English categories nor the chart, so it logged no such warnings for them.
-        and not (finding.code in ("required-when", "category-side") and finding.place.line in newly_known)
-    ]
+        if finding.code in ("required-when", "category-side") and finding.place.line in newly_known:
+            continue
+        limit = str(finding.facts.get("limit", ""))
+        warnings.append((finding.code, finding.place.line, finding.place.column, limit))
     display = obligation.display if obligation is not None else None
     days_late = obligation.days_late if obligation is not None else 0
     is_short = display and display.is_short

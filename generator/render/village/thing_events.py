@@ -95,7 +95,8 @@ def _dated_events(village_data: VillageData, thing: Thing) -> Iterator[_Dated]:
         if when is None:
             continue
         # A step with an outcome was taken, whatever the state; a contract's future days are agreed.
-        if (word in untaken and not note) or (is_project and not village_data.has_come(when)):
+        is_untaken = word in untaken and not note
+        if is_untaken or (is_project and not village_data.has_come(when)):
             yield when, ThingEvent("", _("Planned: {step}").format(step=word), note, "", True)
         # A document of the same day, such as the tender, belongs to this step.
         elif document := next((entry for entry in documents if entry_day(entry) == when), None):
@@ -275,11 +276,11 @@ def entry_title(thing: Thing, entry: ThingMention) -> str:
         return translate_term(entry.resource.item.title)
     text = entry.text("lead") or translate_term(entry.resource.item.title)
     if thing.rule.cited:
-        text = (
-            citation_pattern((thing.rule.cited,))
-            .sub(lambda match: "" if match[2] == thing.key or is_sayable(match[2]) else match[0], text)
-            .strip()
+        citations = citation_pattern((thing.rule.cited,))
+        text = citations.sub(
+            lambda match: "" if match[2] == thing.key or is_sayable(match[2]) else match[0], text
         )
+        text = text.strip()
     return text.removeprefix(thing.title).strip() or text
 
 

@@ -64,7 +64,7 @@ def linked_cells(
 def _linked(text: str, thing: Thing, target: str, language: str) -> str:
     """Return ``text``, which is escaped, with a link to ``thing`` in or behind it."""
     if text.startswith("<a") and text.endswith("</a>"):
-        return text  # no link stands within another
+        return text  # Links cannot be nested.
     key = str(escape(thing.key))
     ref = Ref(thing.rule.cited, key)
     english = ref.written_in(ENGLISH)
@@ -133,12 +133,14 @@ def item_things(village_data: VillageData, item: str) -> tuple[ListLink, ...]:
 def _begun_things(village_data: VillageData, item: str) -> list[Thing]:
     now = begun(village_data, publishable(village_data.items.get(item, ())))
     until = max((resource.period.start for resource in now), default=date.min)
-    return [
-        thing._replace(own=mentions)
-        for thing in village_data.things.by_id.values()
-        if thing.id[0] == item
-        and (mentions := tuple(mention for mention in thing.own if mention.resource.period.start <= until))
-    ]
+    things = []
+    for thing in village_data.things.by_id.values():
+        if thing.id[0] != item:
+            continue
+        mentions = tuple(mention for mention in thing.own if mention.resource.period.start <= until)
+        if mentions:
+            things.append(thing._replace(own=mentions))
+    return things
 
 
 def dropped_things(village_data: VillageData, item: str) -> list[ListLink]:

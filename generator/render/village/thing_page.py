@@ -50,31 +50,34 @@ _MAX_UNFOLDED = 20
 
 @dataclass(frozen=True, slots=True)
 class ThingView:
-    """One thing: its status, the amounts paid and agreed, its events, and other records that name it.
-
-    ``latest`` is what happened last; ``ahead`` are the steps that are still to come; ``earlier`` events are
-    folded away. ``says`` is the sentence on progress, ``facts`` the newest row as (label, value), and
-    ``listed`` links to the rows that define the thing. ``asking`` is the panel for readers' questions.
-    ``undated`` is what the row says of a step in ``ahead`` for which it gives no day. ``answer`` opens
-    the page, and ``uncited`` says which payments the events leave out.
-    """
+    """One thing: its status, the amounts paid and agreed, its events, and other records that name it."""
 
     title: str
     state: str
+    # The sentence on how much of the agreed amount was paid.
     says: str
     chart: BarChart | None
+    # The last event that has happened.
     latest: ThingEvent | None
     events: tuple[ThingEvent, ...]
+    # The older events, which are folded away.
     earlier: tuple[ThingEvent, ...]
+    # The steps that are still to come.
     ahead: tuple[str, ...]
     records: tuple[ListLink, ...]
     receipts: Markup | None
     corrections: tuple[ListLink, ...]
+    # The cells of the newest row, as (label, value).
     facts: tuple[tuple[str, str], ...]
+    # Links to the rows that define the thing.
     listed: tuple[ListLink, ...]
+    # The panel for readers' questions.
     asking: AskingView
+    # What the row says about each step for which it gives no date.
     undated: Mapping[str, str] = field(default_factory=dict)
+    # The answer with which the page opens.
     answer: Answer | None = None
+    # Says which payments the events leave out.
     uncited: str = ""
     story: ProjectStory | None = None
     # The other things that the newest row cites, such as the project that a fund is for.
@@ -149,6 +152,17 @@ def thing_view(village_data: VillageData, thing: Thing) -> ThingView:
     replies = [
         question for entry in (*thing.own, *thing.others) for question in questions_about(village_data, entry)
     ]
+    latest = next((event for event in reversed(happened) if not event.is_ahead), None)
+    undated = {word: note for when, word, note in steps_of(thing) if when is None and note}
+    listed = tuple(
+        ListLink(resource_title(entry.resource), amounts_text(entry), None, entry_url(village_data, entry))
+        for entry in reversed(thing.own)
+    )
+    cited = tuple(
+        thing_line(village_data, other)
+        for other in village_data.things.cited_by(newest)
+        if other.id != thing.id
+    )
     return ThingView(
         title=thing.title,
         state=join_clauses(states_of(thing, village_data)),
@@ -156,45 +170,34 @@ def thing_view(village_data: VillageData, thing: Thing) -> ThingView:
         answer=thing_answer(village_data, thing),
         uncited=_uncited(thing),
         chart=chart,
-        latest=next((event for event in reversed(happened) if not event.is_ahead), None),
+        latest=latest,
         events=happened[-_MAX_UNFOLDED:],
         earlier=happened[:-_MAX_UNFOLDED],
         ahead=tuple(remaining_steps(thing)),
-        undated={word: note for when, word, note in steps_of(thing) if when is None and note},
+        undated=undated,
         records=tuple(_undated_links(village_data, thing)),
         receipts=_pictures(village_data, tuple(dict.fromkeys(receipts)), url) if receipts else None,
         corrections=tuple(_corrections(village_data, thing)),
         facts=tuple(_field_values(newest)),
-        listed=tuple(
-            ListLink(
-                resource_title(entry.resource), amounts_text(entry), None, entry_url(village_data, entry)
-            )
-            for entry in reversed(thing.own)
-        ),
+        listed=listed,
         asking=row_asking(village_data, newest.resource, thing.title, newest.row, tuple(replies)),
         story=village_data.once(project_story, thing.id) if thing.id[0] == PROJECTS else None,
-        cited=tuple(
-            thing_line(village_data, other_thing)
-            for other_thing in village_data.things.cited_by(newest)
-            if other_thing.id != thing.id
-        ),
+        cited=cited,
         has_period_events=has_period_events(thing),
     )
 
 
 def _uncited(thing: Thing) -> str:
     """Return a remark unless the entries that cite a thing add up to what its own row says was paid."""
-    paid, off_books = map(
-        thing.newest.cell, (thing.rule.done, thing.newest.table.schema.name_of("off_books"))
-    )
-    paid = paid and paid - (off_books or 0)
-    entries = [entry for entry in thing.others if entry.resource.item.is_ledger]
-    sides = (
-        sum(entry.cell(entry.table.schema.name_of(role)) or 0 for entry in entries)
-        for role in ("income", "expense")
-    )
-    if not paid or not thing.rule.cited or paid in sides:
+    paid = thing.newest.cell(thing.rule.done)
+    if paid:
+        paid -= thing.newest.cell(thing.newest.table.schema.name_of("off_books")) or 0
+    if not paid or not thing.rule.cited:
         return ""
+    entries = [entry for entry in thing.others if entry.resource.item.is_ledger]
+    for role in ("income", "expense"):
+        if paid == sum(entry.cell(entry.table.schema.name_of(role)) or 0 for entry in entries):
+            return ""
     remark = _(
         "Only ledger entries that cite “{cited} {key}” are listed here. For “{done}”, refer to the register."
     )
@@ -222,11 +225,11 @@ def _progress(thing: Thing) -> tuple[str, BarChart | None]:
     names = [translate_term(name) for name in (rule.done, whole)]
     percent = f"{(Decimal(paid) * 100 / agreed).quantize(Decimal('0.1'), ROUND_HALF_UP):f}".removesuffix(".0")
     sentence = _("{done}: {percent}% of “{whole}”").format(done=names[0], whole=names[1], percent=percent)
+    # Two bars of the same length show nothing.
+    if paid == agreed:
+        return sentence, None
     unit = entry.table.schema.field_named(rule.done).unit
-    # Two bars of one length show nothing.
-    return sentence, None if paid == agreed else bar_chart(
-        "", [(names[1], agreed), (names[0], paid)], unit=unit
-    )
+    return sentence, bar_chart("", [(names[1], agreed), (names[0], paid)], unit=unit)
 
 
 def _undated_links(village_data: VillageData, thing: Thing) -> Iterator[ListLink]:

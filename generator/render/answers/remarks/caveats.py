@@ -296,7 +296,7 @@ def _lacking(village_data: VillageData, files: Sequence[Resource]) -> list[_Cave
     item, period = files[0].item, files[0].period
     if item.period_kind is None or item.schemes or files[0].private_list.is_forgotten:
         return []
-    # If balances are carried forward, a row that ended at zero may be dropped. Only a missing file is reported.
+    # If balances are carried forward, a row that ended at zero may be dropped, so only missing files count.
     is_carried = item.has_check(Continuity)
     present = entities_of(files)
     fewer = []

@@ -82,24 +82,22 @@ def _calculated(view: CalculatorView) -> CalculatorView | None:
 def current_standards(village_data: VillageData) -> list[Resource]:
     """Return each item's resources of the newest year that has begun, or else of the first to come.
 
-    An earlier dividend follows while it may still be unpaid, or is the last of a group that has no newer one.
+    An earlier dividend is included while it may be unpaid, or if its group has no newer one.
     """
     year = village_data.now("year").start.year
     current = []
     for resources in village_data.items.values():
-        if resources[-1].item.entitlement is not None:
-            begun = [resource.period for resource in resources if resource.period.start.year <= year]
-            period = max(begun, default=resources[0].period)
-            current += [resource for resource in resources if resource.period == period]
-            payers = {payer_of(resource) for resource in resources if resource.period == period}
-            current += [
-                resource
-                for resource in resources
-                if resource.period < period
-                and (
-                    _may_be_unpaid(village_data, resource) or _is_last_of_its_payer(resource, period, payers)
-                )
-            ]
+        if resources[-1].item.entitlement is None:
+            continue
+        begun = [resource.period for resource in resources if resource.period.start.year <= year]
+        period = max(begun, default=resources[0].period)
+        newest = [resource for resource in resources if resource.period == period]
+        current += newest
+        payers = set(map(payer_of, newest))
+        earlier = (resource for resource in resources if resource.period < period)
+        for plan in earlier:
+            if _may_be_unpaid(village_data, plan) or _is_last_of_its_payer(plan, period, payers):
+                current.append(plan)
     return current
 
 
@@ -117,6 +115,6 @@ def _may_be_unpaid(village_data: VillageData, plan: Resource) -> bool:
         return False
     days = [cell for cell in table.values.get(rule.paid, ()) if isinstance(cell, date)]
     this_year = village_data.now("year").start
-    return not all(map(village_data.is_past, days)) or any(
-        notice.period.start >= this_year for notice in changes_of(village_data, plan)
-    )
+    if not all(map(village_data.is_past, days)):
+        return True
+    return any(notice.period.start >= this_year for notice in changes_of(village_data, plan))

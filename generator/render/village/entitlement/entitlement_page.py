@@ -34,7 +34,7 @@ def has_rates(village_data: VillageData) -> bool:
 
 
 def entitlement_page(village_data: VillageData, renderer: Renderer) -> Page:
-    """Return the page with the village's own standards and the way to the county's.
+    """Return the page with the village's own standards and a link to the county's.
 
     The page exists without rates too, so that a link to it keeps working.
     """
@@ -47,13 +47,15 @@ def entitlement_page(village_data: VillageData, renderer: Renderer) -> Page:
         # Beside the county's rates, a list's rate would put the same land into the household's total twice.
         view = view._replace(cards=(*view.cards, *list_rate_cards(village_data, schemes)))
     is_offered = has_rates(village_data)
+    scheme_links = [scheme_link(village_data, scheme) for scheme in schemes]
+    subsidy_lists = [latest for latest in village_data.once(latest_lists) if latest.is_subsidy]
     content = renderer.content(
         "entitlement.html.j2",
         entry.url,
         view=view,
-        schemes=[scheme_link(village_data, scheme) for scheme in schemes],
+        schemes=scheme_links,
         county=county if rates_url else None,
-        lists=[latest_list for latest_list in village_data.once(latest_lists) if latest_list.is_subsidy],
+        lists=subsidy_lists,
         has_rates=is_offered,
         mine=my_household(village_data) if is_offered else None,
         asking=page_asking(village_data, _NAME, entry.title),

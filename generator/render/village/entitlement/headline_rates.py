@@ -23,33 +23,29 @@ def leading_rates(rates: Iterable[HeadlineRate]) -> list[HeadlineRate]:
 
 def headline_rates(office: VillageData) -> list[HeadlineRate]:
     """Return the schemes of the county's current standards; none if they need a warning."""
+    if office.village.kind != "county":
+        return []
     schemes: dict[HeadlineRate, list[tuple[Decimal, str]]] = {}
-    if office.village.kind == "county":
-        for resource in current_standards(office):
-            rule, schema = resource.item.entitlement, resource.item.schema
-            if (
-                rule is None
-                or resource.item.is_private
-                or rule.per_share
-                or not (lead := schema.name_of("lead"))
-            ):
-                continue
-            if resource.is_held_back or any(
-                (*change_remarks(office, resource), *remarks_on(office, [resource]))
-            ):
-                return []
-            source = office.item_url(resource.item.name), resource.period.start.year
-            for row in office.tables[resource.path].records():
-                if row[lead] and row[rule.rate] is not None:
-                    scheme = HeadlineRate(
-                        *source, row[lead], schema.field_named(rule.rate).unit, row[rule.per] or ""
-                    )
-                    schemes.setdefault(scheme, []).append((row[rule.rate], str(row.get(rule.paid) or "")))
-    return [
-        scheme._replace(
-            lowest=unrounded(min(rates)[0]),
-            has_higher=min(rates)[0] < max(rates)[0],
-            paid=rates[0][1] if len({paid for _rate, paid in rates}) == 1 else "",
-        )
-        for scheme, rates in schemes.items()
-    ]
+    for resource in current_standards(office):
+        rule = resource.item.entitlement
+        schema = resource.item.schema
+        lead = schema.name_of("lead")
+        if rule is None or resource.item.is_private or rule.per_share or not lead:
+            continue
+        if resource.is_held_back or any((*change_remarks(office, resource), *remarks_on(office, [resource]))):
+            return []
+        source = office.item_url(resource.item.name), resource.period.start.year
+        for row in office.tables[resource.path].records():
+            if row[lead] and row[rule.rate] is not None:
+                scheme = HeadlineRate(
+                    *source, row[lead], schema.field_named(rule.rate).unit, row[rule.per] or ""
+                )
+                schemes.setdefault(scheme, []).append((row[rule.rate], str(row.get(rule.paid) or "")))
+    headlines = []
+    for scheme, rates in schemes.items():
+        lowest = min(rates)[0]
+        highest = max(rates)[0]
+        payment_times = {paid for _rate, paid in rates}
+        paid = payment_times.pop() if len(payment_times) == 1 else ""
+        headlines.append(scheme._replace(lowest=unrounded(lowest), has_higher=lowest < highest, paid=paid))
+    return headlines

@@ -1,6 +1,6 @@
-"""The way from an answer to the village's latest lists of persons.
+"""Links from an answer to the village's latest lists of persons.
 
-Only the register is read: these links outlast a display, and whoever verifies their pages has no lists.
+Only the register is read, because the links outlast a list's display and are verified without the lists.
 """
 
 from __future__ import annotations
@@ -18,13 +18,15 @@ from generator.render.parts.number_text import join_sentences
 
 
 class LatestList(NamedTuple):
-    """A list of the ``schemes`` named, on display until ``last``; without or after that, ``closed`` holds."""
+    """A link to a list of recipients of ``schemes``."""
 
     title: str
     url: str
     schemes: tuple[str, ...]
     is_subsidy: bool
+    # The last day of the list's display; None if the list is not on display.
     last: date | None
+    # What the link says while the list is not on display.
     closed: str
 
 
@@ -47,7 +49,7 @@ def _lists(village_data: VillageData) -> Iterator[LatestList]:
 
 
 def _schemes(resource: Resource) -> tuple[str, ...]:
-    """Return what a list is of; one that names no scheme, but a kind in each row, may hold them all."""
+    """Return a list's schemes. A list that names a kind of aid in each row instead may cover all of them."""
     item = resource.item
     kinds = item.schemes.values() if item.schema.name_of("category") else ()
     name = item.scheme_title(resource.slug) if item.schemes else ""

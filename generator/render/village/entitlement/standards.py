@@ -52,24 +52,26 @@ _Record = Mapping[str, Any]
 
 
 class RateView(NamedTuple):
-    """One published rate: ``who`` gets ``figure``; ``facts`` are those that its scheme's rates do not share.
-
-    The rest is for the script, and empty where nothing may be calculated: the rate in 元 (``value``), the
-    band of ``ages`` ("80-89", "100-"), and the wording of a result (``yields``) and of its working (``sum``).
-    ``limit`` stands before a result in place of ``who``, and quotes the rate's remark. A rate by age
-    counts so many ``times`` in the bill; a list that pays ``per`` (50元/月) names it by its ``band``.
-    """
+    """One published rate: ``who`` gets ``figure``."""
 
     who: str
     figure: str
+    # The facts that the scheme's other rates do not share.
     facts: _Facts = ()
+    # The following fields are for the script, and are empty if nothing may be calculated.
+    # The rate in yuan.
     value: str = ""
+    # The band of ages, such as "80-89" or "100-".
     ages: str = ""
+    # The wording of the calculation, and of its result.
     sum: str = ""
     yields: str = ""
+    # Replaces ``who`` before a result, and quotes the rate's remark.
     limit: str = ""
+    # The band of ages in words. A list whose rate equals ``per`` (50元/月) is labelled with it.
     band: str = ""
     per: str = ""
+    # How many times a year a rate by age is paid.
     times: int = 1
     # When the rate is paid: a date, or the words of the record.
     paid: str = ""
@@ -83,30 +85,27 @@ class RateView(NamedTuple):
 
 
 class SchemeView(NamedTuple):
-    """The rates of one name; ``outside`` is said to an age that lies in none of their bands.
-
-    ``several`` stands before the results if more than one rate fits what was typed.
-    """
+    """The rates of one scheme."""
 
     title: str
     rates: tuple[RateView, ...]
     facts: _Facts
+    # Shown for an age that is in none of the rates' bands.
     outside: str = ""
+    # Shown before the results if more than one rate fits the typed number.
     several: str = ""
 
 
 class StandardsCard(NamedTuple):
-    """The schemes for which the same number is typed; those of ``kind`` LISTED are not calculated.
-
-    ``label`` asks for the number and ``wrong`` refuses it. ``warning`` says that the table is of another
-    year or held back, that a later document has changed it, or what else speaks against it.
-    """
+    """The schemes for which the same number is typed. Those of ``kind`` LISTED are not calculated."""
 
     anchor: str
     kind: str
     title: str
+    # The label of the input, and the error message for an invalid number.
     label: str
     wrong: str
+    # Says that the table is of another year, is held back, was changed later, or is in doubt.
     warning: str
     schemes: tuple[SchemeView, ...]
     source: ListLink
@@ -160,7 +159,7 @@ def standards_cards(
     warning = next(filter(None, remarks), "")
     own_name = document_name(village_data, resource)
     year = resource.period.start.year
-    # The first land is the one offered, so the schemes that villages list (farmland) come first.
+    # The calculator offers the first scheme by area, so the schemes that villages list (farmland) come first.
     usual = {
         name
         for version in village_data.config.catalogue.versions.values()
@@ -213,7 +212,7 @@ def _paid_from(resource: Resource, rule: EntitlementRule, record: _Record) -> da
 
 
 def dropped_cards(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[StandardsCard]:
-    """Yield a card on the schemes and ages that the table before those of ``resources`` has and they lack."""
+    """Yield a card for the schemes and ages that the previous table has and ``resources`` lack."""
     for resource in {resource.item.name: resource for resource in resources}.values():
         rule = resource.item.entitlement
         lead = resource.item.schema.name_of("lead")
@@ -255,11 +254,15 @@ def _gone(rule: EntitlementRule, lead: str, old: _Record, now: Sequence[_Record]
     same = [row for row in now if row.get(lead) == old.get(lead)]
     if not same:
         return name
-    if age is None or any(
-        (row.get(rule.age_from) or 0) <= age <= (row.get(rule.age_to) or age) for row in same
-    ):
+    if age is None:
         return ""
-    return with_term(name, old.get(rule.who) or _("aged {number}").format(number=age))
+    for row in same:
+        youngest = row.get(rule.age_from) or 0
+        oldest = row.get(rule.age_to) or age
+        if youngest <= age <= oldest:
+            return ""
+    who = old.get(rule.who) or _("aged {number}").format(number=age)
+    return _("{name} ({unit})").format(name=name, unit=who)
 
 
 def source_link(village_data: VillageData, resource: Resource) -> ListLink:
@@ -273,9 +276,14 @@ def _wording(
 ) -> dict[str, tuple[str, str, str]]:
     """Return for each kind of card its title, its question, and what it says to a wrong number."""
     entity = resource.item.schema.name_of("entity")
-    owner = translate_term(records[0][entity] or "") if entity and records else ""
-    owner = own_name if own_name.startswith(owner) else join_clauses(filter(None, (owner, own_name)))
-    dividend = with_period(name, resource.period.title)
+    owner = ""
+    if entity and records:
+        owner = translate_term(records[0][entity] or "")
+    if own_name.startswith(owner):
+        owner = own_name
+    else:
+        owner = pgettext("clauses", ", ").join(filter(None, (owner, own_name)))
+    dividend = _("{what}, {period}").format(period=resource.period.title, what=name)
     number = _("Enter a number of 0 or more, such as 3 or 3.5.")
     area = translate_term(rule.area)
     return {
@@ -336,19 +344,18 @@ def _schemes(
 
 
 def _ages(rule: EntitlementRule, rows: Sequence[_Record]) -> str:
-    """Return the ages that ``rows`` cover; bands that touch are told as one."""
+    """Return the ages that ``rows`` cover, with adjacent bands joined."""
     bands: list[list[int]] = []
     ends = ((row.get(rule.age_from) or 0, row.get(rule.age_to)) for row in rows)
     for first, last in sorted((first, _ANY_AGE if last is None else last) for first, last in ends):
         if not bands or first > bands[-1][1] + 1:
             bands.append([first, last])
         bands[-1][1] = max(bands[-1][1], last)
-    return join_list(
-        (_("ages {first} and over") if last == _ANY_AGE else _("ages {first} to {last}")).format(
-            first=first, last=last
-        )
-        for first, last in bands
-    )
+    phrases = []
+    for first, last in bands:
+        wording = _("ages {first} and over") if last == _ANY_AGE else _("ages {first} to {last}")
+        phrases.append(wording.format(first=first, last=last))
+    return _(", ").join(phrases)
 
 
 def _when_paid(rule: EntitlementRule, record: _Record) -> str:

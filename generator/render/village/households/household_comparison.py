@@ -95,7 +95,7 @@ def household_facts(village_data: VillageData) -> list[HouseholdFigure]:
     """Return a village's comparable totals: income and expense per quarter, and payments per list.
 
     A quarter counts only when every month of it is covered. A list of persons gives only its total, and
-    only if it covers a period: that of one day pays for any number of months.
+    only if it covers a period, because a list filed under one date may pay for any number of months.
     """
     return [*_quarterly_totals(village_data), *_list_totals(village_data)]
 
@@ -238,7 +238,11 @@ def comparison_groups(summaries: Sequence[VillageSummary]) -> list[ComparisonGro
     for (kind, size, figure, entity), periods in sorted(amounts_by_group.items()):
         enough = [period for period in sorted(periods) if len(periods[period]) >= LEAST]
         most = max(len(values) for values in periods.values())
-        period = enough[-1] if enough else max(p for p in periods if len(periods[p]) == most)
+        period = (
+            enough[-1]
+            if enough
+            else max(candidate for candidate in periods if len(periods[candidate]) == most)
+        )
         since, title, stem = period
         if stem:
             title = Period.parse(stem).title

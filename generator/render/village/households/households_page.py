@@ -93,7 +93,7 @@ def own_figures_file(village_data: VillageData) -> tuple[File, ...]:
     if not village.households:
         return ()
     figures = {}
-    # A village that has ended is in no group.
+    # A dissolved village is not compared.
     if not village.is_closed_on(village_data.checked_village.as_of):
         for total in household_facts(village_data):
             value = per_household(Decimal(total.amount), village.households)
@@ -110,7 +110,7 @@ def own_figures_file(village_data: VillageData) -> tuple[File, ...]:
 
 
 def marking_script() -> File:
-    """Return the script that marks one's own village; only the portal's page loads it."""
+    """Return the script that marks the reader's village; only the portal's page loads it."""
     return File(f"{HOUSEHOLDS}{_SCRIPT}", compact((PACKAGE_THEME / "assets" / _SCRIPT).read_bytes(), ".js"))
 
 
@@ -131,13 +131,14 @@ def households_page(summaries: Sequence[VillageSummary], renderer: Renderer) -> 
             group.figure != INCOME,
         ),
     )
+    has_crowded_group = any(map(is_crowded, groups))
     content = renderer.content(
         "households.html.j2",
         HOUSEHOLDS,
         shown=[group_view(group) for group in shown],
         few=len(groups) - len(shown),
         least=LEAST,
-        crowded=DOTS if any(is_crowded(group) for group in groups) else 0,
+        crowded=DOTS if has_crowded_group else 0,
         script=f"{HOUSEHOLDS}{_SCRIPT}",
         source=f"-/{_OWN_FIGURES}",
     )
@@ -189,17 +190,14 @@ def _key(kind: str, size: int, figure: ComparisonGroup | HouseholdFigure) -> str
 def _subject(figure: str, entity: str) -> str:
     if figure not in (INCOME, EXPENSE):
         return translate_term(figure)
-    return (
-        pgettext("owner of a figure", "{entity}: {figure}").format(
-            entity=translate_term(entity), figure=translate_message(figure)
-        )
-        if entity
-        else translate_message(figure)
-    )
+    if not entity:
+        return translate_message(figure)
+    wording = pgettext("owner of a figure", "{entity}: {figure}")
+    return wording.format(entity=translate_term(entity), figure=translate_message(figure))
 
 
 def average_text(value: Decimal) -> str:
-    """Return an average as it is said: in whole yuan, unless it is a few."""
+    """Return an average in whole yuan, unless it is so small that the decimals matter."""
     return plain_amount(value if abs(value) < _FEW_YUAN else value.quantize(Decimal(1), ROUND_HALF_UP))
 
 
@@ -303,7 +301,7 @@ def _range_sentence(group: ComparisonGroup) -> str:
 def _strip(group: ComparisonGroup, start: Decimal, end: Decimal) -> Markup:
     """Return an axis with one anonymous dot per village, or a histogram if there are many villages.
 
-    The last mark is the ring that the browser puts around one's own.
+    The last mark is the ring that the browser puts around the reader's village.
     """
     places = [100 * (value - start) / (end - start or 1) for value in group.amounts]
     axis = 48 if is_crowded(group) else 16
@@ -324,5 +322,5 @@ def _strip(group: ComparisonGroup, start: Decimal, end: Decimal) -> Markup:
 
 
 def is_crowded(group: ComparisonGroup) -> bool:
-    """Return whether a group has so many villages that their dots would lie upon each other."""
+    """Return whether a group has so many villages that their dots would overlap."""
     return len(group.values) > DOTS

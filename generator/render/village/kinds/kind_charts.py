@@ -207,7 +207,9 @@ def year_chart(
 
 def _has_sum(kind: MoneyKind, year: KindYear) -> bool:
     """Return whether a year has entries of ``kind``, or its categories prove that it has none."""
-    return kind in year.labels or (kind.is_standard and all(period.is_exact(kind) for period in year.periods))
+    if kind in year.labels:
+        return True
+    return kind.is_standard and all(period.is_exact(kind) for period in year.periods)
 
 
 def _same_months(

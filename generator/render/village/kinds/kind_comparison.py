@@ -69,25 +69,21 @@ def _is_comparable(books: KindPeriod) -> bool:
     # Money under an account's own name belongs to standard categories in other villages.
     if any(kind.is_account for kind in books.sums):
         return False
+    if not books.is_sound:
+        return False
     # A statement may use a ledger's category in the wider sense of the accounting standard.
-    return books.is_sound and all(
-        summary.resource.item.is_ledger and not summary.unclassified for summary in books.summaries
-    )
+    return all(summary.resource.item.is_ledger and not summary.unclassified for summary in books.summaries)
 
 
 def kind_figures(village_data: VillageData) -> list[KindFigures]:
     """Return a village's standard kinds, each with its sums in all comparable quarters."""
     quarters = village_data.once(comparable_quarters)
-    return [
-        KindFigures(
-            kind.side,
-            kind.category,
-            kind.slug,
-            {quarter.text: str(total_of(kind, periods)) for quarter, periods in quarters.items()},
-        )
-        for kind in money_kinds(village_data)
-        if kind.is_standard and not kind.is_account and quarters
-    ]
+    figures = []
+    for kind in money_kinds(village_data):
+        if kind.is_standard and not kind.is_account and quarters:
+            sums = {quarter.text: str(total_of(kind, periods)) for quarter, periods in quarters.items()}
+            figures.append(KindFigures(kind.side, kind.category, kind.slug, sums))
+    return figures
 
 
 def kind_groups(summaries: Sequence[VillageSummary]) -> dict[MoneyKind, list[ComparisonGroup]]:

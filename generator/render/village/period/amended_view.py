@@ -82,15 +82,13 @@ def marked_by_amendments(rules: AmendedRules) -> tuple[tuple[MarkedArticle, ...]
 
 def history_of(village_data: VillageData, entry: ArticleInForce) -> tuple[HistoryLine, ...]:
     """Return the changes to an article, the newest first."""
-    return tuple(
-        HistoryLine(
-            action_mark(step.change.action),
-            capitalised(amendment_facts(step.amendment)),
-            village_data.resource_url(step.amendment.resource),
-            " ".join(line.text for line in step.before.lines) if step.before else "",
-        )
-        for step in reversed(entry.steps)
-    )
+    lines = []
+    for step in reversed(entry.steps):
+        before = " ".join(line.text for line in step.before.lines) if step.before else ""
+        amendment = capitalised(amendment_facts(step.amendment))
+        url = village_data.resource_url(step.amendment.resource)
+        lines.append(HistoryLine(action_mark(step.change.action), amendment, url, before))
+    return tuple(lines)
 
 
 def amendment_links(village_data: VillageData, rules: AmendedRules) -> Iterator[AmendmentLink]:

@@ -72,15 +72,17 @@ class DocumentPart:
 
 def document_part(village_data: VillageData, resource: Resource, *, is_public: bool) -> DocumentPart:
     """Return a record's links to other documents, and its content if that ``is_public``."""
-    return DocumentPart(
-        facts=_header_fields(resource) if is_public and resource.item.is_document else (),
-        texts=_texts(resource) if is_public else (),
-        blocks=tuple(_blocks(village_data, resource)) if is_public else (),
+    part = DocumentPart(
         rules=statute_view(village_data, resource),
         changes=tuple(_change_links(village_data, resource)),
         later_notices=_later_links(village_data, resource, NOTICE),
         later_meetings=_later_links(village_data, resource, MEETING),
     )
+    if is_public:
+        part.facts = _header_fields(resource) if resource.item.is_document else ()
+        part.texts = _texts(resource)
+        part.blocks = tuple(_blocks(village_data, resource))
+    return part
 
 
 def _header_fields(resource: Resource) -> tuple[tuple[str, str], ...]:
@@ -124,11 +126,8 @@ def _stages(table: Table) -> Iterator[tuple[str, str, str]]:
     others = [field for field in table.schema.fields if field.name not in (stage, when)]
     for record in table.records():
         notes = [format_cell(field, record[field.name]) for field in others if record[field.name] is not None]
-        yield (
-            translate_term(str(record[stage or ""] or "")),
-            day(record[when]) if when else "",
-            join_clauses(notes),
-        )
+        title = translate_term(str(record[stage or ""] or ""))
+        yield title, day(record[when]) if when else "", pgettext("clauses", ", ").join(notes)
 
 
 def _change_links(village_data: VillageData, resource: Resource) -> Iterator[ListLink]:

@@ -74,10 +74,10 @@ def _polls(vote: Election) -> list[Round]:
 def _rows(votes: Sequence[Election]) -> Iterator[list[str]]:
     """Yield a row for each kind of voters, such as the deputies, and then one for each count."""
     columns = [(voters_name(vote.resource), poll) for vote in votes for poll in _polls(vote)]
-    rows = [
-        (label, _PERSONS, [_count(poll, "registered") if voters == label else "" for voters, poll in columns])
-        for label in dict(columns)
-    ]
+    rows = []
+    for label in dict(columns):
+        counts = [_count(poll, "registered") if voters == label else "" for voters, poll in columns]
+        rows.append((label, _PERSONS, counts))
     for role, label, unit in _COUNTS:
         rows.append((label, unit, [_count(poll, role) for _voters, poll in columns]))
     for label, unit, counts in rows:

@@ -65,18 +65,19 @@ class Seating(NamedTuple):
 
 
 class TeamCard(NamedTuple):
-    """The winners that open a page; ``holders`` are (post, name). ``standing`` ends its answer's details.
-
-    Each holder has one of ``seatings``. ``votes`` has the tallies, newest first. ``title`` calls the holders
-    the current committee, and is "" unless the records show that they are.
-    """
+    """The winners with which a page opens."""
 
     heading: str
+    # Each winner's (post, name).
     holders: list[tuple[str, str]]
+    # The vacant seats and the end of the term, which are also the last details of the page's answer.
     standing: list[str]
+    # One for each of the ``holders``.
     seatings: tuple[Seating, ...] = ()
+    # The tallies, newest first.
     votes: tuple[VoteSection, ...] = ()
     turnouts: tuple[Turnout, ...] = ()
+    # Calls the holders the current committee; "" unless the records show that they are.
     title: str = ""
 
 
@@ -116,9 +117,11 @@ def current_card(village_data: VillageData, item_name: str) -> TeamCard | None:
     # A recalled person is named as such only on the record's own page.
     votes = [vote for vote in reversed(team.votes) if vote.candidates]
     without_recalls = [replace(vote, recalls=()) for vote in votes]
+    seatings = tuple(_seating(team, holder) for holders in team.offices.values() for holder in holders)
+    sections = tuple(_section(village_data, team, vote) for vote in votes if vote.has_votes)
     return _card(village_data, team)._replace(
-        seatings=tuple(_seating(team, holder) for group in team.offices.values() for holder in group),
-        votes=tuple(_section(village_data, team, vote) for vote in votes if vote.has_votes),
+        seatings=seatings,
+        votes=sections,
         turnouts=tuple(turnouts_of(village_data.config.law, without_recalls)),
         title=_("The current committee") if _is_serving(village_data, team) else "",
     )
@@ -183,11 +186,12 @@ def election_view(village_data: VillageData, resource: Resource) -> ElectionView
     anchors = [f"recall-{index + 1}" for index in range(len(vote.recalls))]
     anchors += (_anchor(vote, post) for post in _posts(vote))
     turnout = turnout_of(village_data.config.law, vote)
+    seatings = tuple(
+        Seating(_anchor(vote, post)) for post, holders in team.offices.items() for _holder in holders
+    )
     card = _card(village_data, team)._replace(
         heading=_subtitle(team),
-        seatings=tuple(
-            Seating(_anchor(vote, post)) for post, group in team.offices.items() for _one in group
-        ),
+        seatings=seatings,
         votes=(VoteSection(_("How the votes were cast"), "", offices, anchors),) if offices else (),
         turnouts=(turnout,) if turnout.rows else (),
     )

@@ -24,10 +24,10 @@ def neighbours_of(village_data: VillageData, resource: Resource) -> tuple[Resour
     if resource.item.name == RULES and (edition := edition_of(village_data, resource)):
         return neighbouring_editions(edition)
     resources, item = village_data.items[resource.item.name], resource.item
-    siblings = [r for r in resources if r.slug == resource.slug]
+    siblings = [record for record in resources if record.slug == resource.slug]
     if item.period_kind is not None and not item.schemes and len(siblings) < len(resources):
         # No period is skipped because its files have other names.
-        siblings = list({r.period: r for r in (*resources, *siblings)}.values())
+        siblings = list({record.period: record for record in (*resources, *siblings)}.values())
     position = next(index for index, sibling in enumerate(siblings) if sibling is resource)
     before = siblings[position - 1] if position else None
     return before, siblings[position + 1] if position + 1 < len(siblings) else None

@@ -57,13 +57,14 @@ def _own_balances(resource: Resource, unit: str) -> Iterator[BarChart]:
     if len(by) == 1 and resource.item.schema.field_named(by[0]).privacy == "alias":
         left = sorted((str(flow.series[0]), flow.closing) for flow in known_flows(resource))
         title = _("Balance by {column} ({unit})").format(column=translate_term(by[0]), unit=unit)
-        if chart := bar_chart(title, left, decimals=2 if any(value % 1 for _holder, value in left) else 0):
+        has_fractions = any(value % 1 for _holder, value in left)
+        if chart := bar_chart(title, left, decimals=2 if has_fractions else 0):
             yield chart
 
 
 def _group_charts(sums: Mapping[str, Decimal]) -> Iterator[BarChart]:
     """Yield what each group was paid as one chart."""
-    # One bar compares nothing, masked groups are one, and rows without a group belong to any of them.
+    # A single bar compares nothing, and all masked groups share one. A row without a group may belong to any.
     if len(sums) > 1 and None not in sums:
         bars = [(book_name(group), total) for group, total in sums.items()]
         chart = bar_chart(_("Totals for each group"), bars, unit=YUAN)
@@ -101,7 +102,7 @@ def _plan_charts(resource: Resource, table: Table) -> Iterator[BarChart]:
     """Yield one chart of planned and actual amounts, from the columns of the item's ``budget`` check."""
     rules = resource.item.rules(Budget)
     named = dict.fromkeys(name for rule in rules for name in (rule.plan, rule.actual))
-    in_money = {f.name for f in table.schema.fields if f.unit == "元"}
+    in_money = {field.name for field in table.schema.fields if field.unit == "元"}
     compared = [name for name in named if name in in_money]
     label_column = table.schema.name_of("lead")
     if len(compared) < 2 or label_column is None:
@@ -140,7 +141,8 @@ def _chart_labels(resource: Resource, table: Table, label_column: str) -> list[s
     by = [name for name in total.by if name in table.values] if total else []
     if total is None or not by:
         return [""] * len(table)
-    return [
-        " ".join(translate_term(str(word)) for word in key) if label == total.total else ""
-        for label, key in zip(table.column(total.label), table.keys(by), strict=True)
-    ]
+    labels = []
+    for label, key in zip(table.column(total.label), table.keys(by), strict=True):
+        words = key if label == total.total else ()
+        labels.append(" ".join(map(translate_term, map(str, words))))
+    return labels

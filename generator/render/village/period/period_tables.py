@@ -157,7 +157,7 @@ def _drawn_columns(
         **named_openings(table, html_columns, resource.filing.book_label if resource.position else ()),
     }
     drawn, unfinished = summary_cells(village_data, resource, table, title.name, drawn)
-    # A cell without a role is read by no script.
+    # Replies go into a column without a role, because no script reads those.
     plain = [field for field in layout.fields[1:] if not field.role and field.type == "string"]
     plain.sort(key=lambda field: field.name not in layout.told)
     replies = list(_replies(village_data, resource, keys))
@@ -328,11 +328,11 @@ def named_openings(
     kinds = table.column(category)
     openings = [row for row, (name, kind) in enumerate(zip(names, kinds, strict=True)) if name == kind]
     accounts = [table.column(name) for role in ("entity", "account") if (name := table.schema.name_of(role))]
-    differing = [
-        column
-        for column in accounts
-        if len({column[row] for row in openings}) > 1 or any(name in column for name in book)
-    ]
+    differing = []
+    for column in accounts:
+        has_several = len({column[row] for row in openings}) > 1
+        if has_several or any(name in column for name in book):
+            differing.append(column)
     if not differing:
         return {}
     cells = (

@@ -56,21 +56,19 @@ from generator.render.village.period.subsidy_part import SubsidyPart, subsidy_pa
 from generator.render.village.year.month_bill import MonthBill
 
 
-# Not frozen, like its parts: one is made for each page, and a frozen one takes four times as long.
+# This class and its parts are not frozen: each page creates them, and frozen ones take four times as long.
 @dataclass(slots=True)
 class PeriodView:
-    """One resource's page; ``remark`` warns a reader of a text that is no longer in force.
-
-    ``closed`` is the notice of a dissolved village, whose page at ``home_url`` names its successors.
-    ``chip`` is the status badge, and ``asking`` the panel for readers' questions. ``answer`` opens the page;
-    ``sentences`` begin with its sentence, details and note.
-    """
+    """One record's page."""
 
     title: str
     subtitle: str
     question: str
+    # The status badge.
     chip: Badge | None
+    # Warns that a text is no longer in force, or that a table is not counted.
     remark: str
+    # These begin with the sentence, details and remarks of ``answer``.
     sentences: tuple[str, ...]
     older: ListLink | None
     newer: ListLink | None
@@ -84,8 +82,11 @@ class PeriodView:
     rows: RowsPart
     history: HistoryPart
     source: SourcePart
+    # The answer with which the page opens.
     answer: Answer | None = None
+    # The notice of a dissolved village, whose page at ``home_url`` names its successors.
     closed: str = ""
+    # The panel for readers' questions.
     asking: AskingView | None = None
     guides: tuple[GuideView, ...] = ()
 
@@ -285,7 +286,7 @@ def period_view(
         resource, village_data.summaries.get(resource.path), is_named=title != resource.title
     )
     if resource.path in village_data.closed:
-        subtitle = ""  # the item's question asks for the names, which are gone
+        subtitle = ""  # The item's question asks for the names, which are no longer shown.
     before, after = neighbours_of(village_data, resource)
     has_guides = after is None and fits_guides(village_data, resource)
     sentences = head_sentences(village_data, resource)

@@ -18,12 +18,13 @@ from generator.render.renderer import relative_link_function
 
 def hidden_columns(table: Table) -> tuple[str, ...]:
     """Return the optional columns of which a page has nothing to show: absent, or receipts of no row."""
-    return tuple(
-        field.name
-        for field in table.schema.fields
-        if field.is_optional
-        and (field.name not in table.texts or (field.role == ROLE and not any(table.texts[field.name])))
-    )
+    hidden = []
+    for field in table.schema.fields:
+        if not field.is_optional:
+            continue
+        if field.name not in table.texts or (field.role == ROLE and not any(table.texts[field.name])):
+            hidden.append(field.name)
+    return tuple(hidden)
 
 
 def drawn_receipts(village_data: VillageData, resource: Resource, table: Table) -> Mapping[str, list[str]]:

@@ -61,7 +61,7 @@ def _held_line(finding: Finding) -> tuple[str, str, str]:
 
 
 def followed_link(village_data: VillageData, resource: Resource) -> ListLink | None:
-    """Return the line that leads from a balance to the correction which moved it."""
+    """Return the link from a recalculated balance to the correction that changed it."""
     causes = village_data.followed.get(resource.path)
     if not causes or resource.is_held_back:
         return None

@@ -78,10 +78,11 @@ class _Fold:
 
     def html(self) -> tuple[str, Markup]:
         fold = _FOLD.format(_("History of this entry"), self._steps())
+        mark = self._mark(self._count())
         # An article is always open, and its former wording must not read as a rule in force.
-        return self._mark(self._count()), fold if self._life.schema.name_of(
-            "text"
-        ) else self._former_values() + fold
+        if self._life.schema.name_of("text"):
+            return mark, fold
+        return mark, self._former_values() + fold
 
     def entry_html(self) -> tuple[str, Markup]:
         return self._mark(self._former_amount() or self._count()), _FORMER.format(self._steps())
@@ -185,11 +186,10 @@ class _Fold:
         for text, stated in ((_("Prepared by {role}"), prepared), (_("reviewed by {role}"), reviewed)):
             signers = ACCOUNT.sub("", stated).replace("；", "、").split("、")
             roles = dict.fromkeys(canonical_role(signer.partition("（")[0]) for signer in signers)
-            if shown := [
-                role_text(role) for role in roles if role in known and without_any_name(role) == role
-            ]:
-                phrases.append(text.format(role=join_list(shown)))
-        return redact_text(join_clauses(phrases), "", offices_of(self._village_data))
+            shown = [role_text(role) for role in roles if role in known and without_any_name(role) == role]
+            if shown:
+                phrases.append(text.format(role=_(", ").join(shown)))
+        return redact_text(pgettext("clauses", ", ").join(phrases), "", offices_of(self._village_data))
 
 
 def _lines(*texts: str) -> Markup:

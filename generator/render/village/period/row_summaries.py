@@ -17,7 +17,7 @@ from generator.render.parts.html_tables import format_column
 from generator.render.parts.number_text import YUAN, close_to_unit, is_implied_by_label, month_day
 from generator.render.templating.escaping import escape_html
 
-# A mark is no text, so that it is neither shared nor read as part of its cell.
+# A mark is an attribute rather than text, so that it is neither shared nor read as part of its cell.
 MARK = '<span class="chip due" data-mark="{}"></span>'
 
 
@@ -27,9 +27,10 @@ def figure_cells(table: Table, field: Field) -> list[str]:
     measures = table.texts.get(table.schema.name_of("measure") or "") or [""] * len(table)
     is_entry = table.schema.rows.accounts is not None and field.role in ("income", "expense")
     rows = list(zip(cells, measures, strict=False))
+    takes_row_unit = field.type == "number" or field.role == "quantity"
     drawn = {}
     for cell, measure in set(rows):
-        unit = field.unit or (measure if field.type == "number" or field.role == "quantity" else "")
+        unit = field.unit or (measure if takes_row_unit else "")
         per = measure if field.role == "standard" and field.unit else ""
         drawn[cell, measure] = _figure_cell(cell, unit, per, field.role if is_entry else "")
     return [drawn[row] for row in rows]
@@ -110,16 +111,15 @@ def repeats_rows(resource: Resource, answer: Answer) -> bool:
         return False
     table = resource.parts.get(rule.lines.rows.part, resource.table)
     by = rule.lines.by
-    if table.schema.row is None or by not in (
-        *table.schema.row.named("title"),
-        *table.schema.primary_key[:1],
-    ):
+    if table.schema.row is None:
+        return False
+    if by not in (*table.schema.row.named("title"), *table.schema.primary_key[:1]):
         return False
     return not rule.lines.figure or len(set(table.column(by))) == len(table)
 
 
 def _outdated(village_data: VillageData, resource: Resource, table: Table) -> Iterator[tuple[int, str]]:
-    """Yield the rows whose days say that they do not hold today, although their state does not."""
+    """Yield the rows that are not in force by their dates, although their state does not say so."""
     rule = resource.item.in_force
     if rule is None or table.texts is not resource.parts.get(rule.part, resource.table).texts:
         return

@@ -21,6 +21,7 @@ def sign_off_lines(village_data: VillageData, resource: Resource) -> tuple[str, 
     if obligation is None or not obligation.lines:
         return (_("No review or posting has been registered."),) if is_required else ()
     line = obligation.lines[0]
+    # The cache accepts only positional arguments.
     phrases = _sign_off_lines(
         line.prepared_by,
         line.reviewed_by,

@@ -68,14 +68,13 @@ def _basis(village_data: VillageData, resource: Resource) -> tuple[str, ...]:
 
 
 def _source_reference(village_data: VillageData, resource: Resource, digest: str) -> SourceReference:
-    version = None if resource.item.is_private else village_data.versions.of(resource.path)
+    if resource.item.is_private:
+        path = _("Public part; the original list is not public")
+        return SourceReference(path=path, commit=_("not public"), day="", sha256=digest)
+    version = village_data.versions.of(resource.path)
     return SourceReference(
-        path=_("Public part; the original list is not public")
-        if resource.item.is_private
-        else _source_path(resource),
-        commit=version.commit
-        if version
-        else (_("not public") if resource.item.is_private else _("not yet in the repository")),
+        path=_source_path(resource),
+        commit=version.commit if version else _("not yet in the repository"),
         day=day(version.day) if version else "",
         sha256=digest,
     )

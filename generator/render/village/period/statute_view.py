@@ -107,7 +107,9 @@ class StatuteView(NamedTuple):
         """Return anchor, number and title of the chapters, or else of the articles; none if they are few."""
         articles = [article.article for article in self.articles] if len(self.articles) > FEW_ARTICLES else []
         chapters = [(article.anchor, "", " ".join(article.opens)) for article in articles if article.opens]
-        return chapters or [
+        if chapters:
+            return chapters
+        return [
             (article.anchor, article.label, article.title)
             for article in articles
             if article.label or article.title
@@ -228,16 +230,19 @@ def _adopted_view(village_data: VillageData, edition: EditionStatus) -> StatuteV
     continued = {source for was in sources for source in was}
     gone = tuple(article for article in before if article not in continued)
     may_be_rewritten = bool(gone) and not is_stated and not all(sources)
+    marked = []
+    for article, was in zip(articles, sources, strict=True):
+        if continued:
+            marked.append(_marked(article, was, may_be_rewritten=may_be_rewritten))
+        else:
+            marked.append(MarkedArticle(article))
     return StatuteView(
         adopted=capitalised(_adopted(village_data, edition.text)),
         note=force_note(village_data, resource),
         newer_url=village_data.resource_url(edition.replaced_by) if edition.replaced_by else "",
         former=edition_name(village_data, former.edition.resource) if former else "",
         uncompared=uncompared,
-        articles=tuple(
-            _marked(article, was, may_be_rewritten=may_be_rewritten) if continued else MarkedArticle(article)
-            for article, was in zip(articles, sources, strict=True)
-        ),
+        articles=tuple(marked),
         preamble=edition.text.preamble,
         preamble_mark=_preamble_mark(edition.text, former.edition) if former else "",
         former_preamble=_preamble(former.edition) if former else "",
@@ -333,13 +338,11 @@ def _adopted(village_data: VillageData, text: Edition) -> str:
     adopted = text.adopted_on
     if adopted and predates_edition(village_data, text, adopted):
         return ""
-    bodies = [
-        vote[body]
-        for votes in resource.parts.values()
-        if (body := votes.schema.name_of("body"))
-        for vote in votes.records()
-        if vote[body] and vote.get(votes.schema.name_of("date") or "") == adopted
-    ]
+    bodies = []
+    for votes in resource.parts.values():
+        if body := votes.schema.name_of("body"):
+            when = votes.schema.name_of("date") or ""
+            bodies += [vote[body] for vote in votes.records() if vote[body] and vote.get(when) == adopted]
     # The meeting that an amended text names may be the one that first adopted the text.
     if adopted and len(bodies) == 1 and not is_dated_by_amendment(resource):
         return _("Adopted on {day} ({body})").format(day=day(adopted), body=translate_term(bodies[0]))

@@ -24,17 +24,16 @@ def public_warnings(resource: Resource) -> list[Finding]:
 
     Warnings that concern only the clerk (a missing list commitment, a format) are left out.
     """
-    warnings = [
-        finding
-        for finding in resource.findings
-        if not finding.is_error
-        and (finding.code in ARITHMETIC_WORDING or finding.code in STATUTES)
-        # The page's answer says that, beside the balance.
-        and finding.code not in ("opening-behind", "balance-regrouped")
-    ]
+    warnings = []
+    for finding in resource.findings:
+        # The page's answer reports these two beside the balance.
+        if finding.is_error or finding.code in ("opening-behind", "balance-regrouped"):
+            continue
+        if finding.code in ARITHMETIC_WORDING or finding.code in STATUTES:
+            warnings.append(finding)
     stages = resource.item.check(Stages)
     if stages and not resource.is_held_back and resource.parts[stages.part].is_left_out:
-        # Readers are told, though the clerk is not reminded. The log digests the order: votes come first.
+        # Only readers get this warning. The log digests the order, in which warnings on votes come first.
         votes = _vote_lines(resource)
         warnings.insert(
             sum(warning.place.line in votes for warning in warnings), stages.all_missing(resource)
@@ -67,7 +66,7 @@ def unchecked_of(resource: Resource, summary: LedgerSummary | None) -> str:
     table = resource.table
     sentences = []
     if why := no_balance_text(resource):
-        # The village's ledger has it in its answer.
+        # The village's ledger gives this reason in its answer.
         sentences.append("" if resource.item.is_ledger else why)
     elif summary is not None and table.schema.name_of("balance") and is_in_money(summary):
         # No file states a balance that includes idle books.
@@ -79,7 +78,7 @@ def unchecked_of(resource: Resource, summary: LedgerSummary | None) -> str:
 
 
 def word_notes(resource: Resource) -> dict[int, str]:
-    """Return by row the sentence that tells why an own word is neither income nor expense."""
+    """Return, by row, the sentence that explains why a custom category is neither income nor spending."""
     return {
         row: _word_note(translate_term(word) if read_title(word) else word, translate_term(standard))
         for row, (word, standard) in words_set_apart(resource).items()

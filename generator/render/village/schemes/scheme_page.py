@@ -41,21 +41,21 @@ def _page(village_data: VillageData, renderer: Renderer, scheme: Scheme, key: st
     title = translate_term(scheme.name)
     item = (scheme.lists or scheme.batches)[-1].resource.item
     years = list(scheme_years(village_data, scheme))
-    cards = list_rate_cards(village_data, [scheme])
+    cards = [
+        card._replace(title=_("What my household can get"))
+        for card in list_rate_cards(village_data, [scheme])
+    ]
+    others = [scheme_link(village_data, other) for other in village_data.schemes if other is not scheme]
     content = renderer.content(
         "scheme.html.j2",
         url,
         title=title,
         names=list(dict.fromkeys((title, scheme.name))),
         lists=_lists(village_data, scheme),
-        cards=[card._replace(title=_("What my household can get")) for card in cards],
+        cards=cards,
         county_url=village_data.superiors.rates_url,
         unlisted="" if scheme.lists else _unlisted_sentences(village_data),
-        others=[
-            scheme_link(village_data, other_scheme)
-            for other_scheme in village_data.schemes
-            if other_scheme is not scheme
-        ],
+        others=others,
         years=years,
         longest=longest_bar(years),
         asking=page_asking(village_data, item.name, title),

@@ -49,8 +49,8 @@ from generator.subjects.finance.village_balance import VillageBalance
 class BillRow(NamedTuple):
     """A row with a figure and a bar of ``percent``, which is 0 for a negative figure.
 
-    ``tone`` is "in", "out" or "". ``notes`` stand below the label. Without ``url`` it leads nowhere.
-    Where ``label`` names a person, ``neutral_label`` takes its place in what is passed on.
+    ``tone`` is "in", "out" or "". ``notes`` appear below the label. Without ``url`` the row is not a link.
+    If ``label`` names a person, ``neutral_label`` replaces it in shared texts.
     """
 
     label: str
@@ -100,12 +100,15 @@ def entity_parts(summaries: Sequence[LedgerSummary]) -> tuple[EntityPart, ...]:
     summaries = MoneySums(summaries).summaries
     is_opening_assumed = by_period(summaries)[0].is_opening_assumed
     periods = balances_by_period(summaries)
-    accounts = sum_periods(
-        summary
-        if summary.unit == YUAN
-        else replace(summary, accounts=tuple(in_yuan(summary, [account]) for account in summary.accounts))
-        for summary in periods
-    )
+    converted = []
+    for summary in periods:
+        if summary.unit == YUAN:
+            converted.append(summary)
+        else:
+            converted.append(
+                replace(summary, accounts=tuple(in_yuan(summary, [account]) for account in summary.accounts))
+            )
+    accounts = sum_periods(converted)
     # The money of a book that named no entity is in those that continue it.
     ended = set(summaries[0].resource.item.schema.unnamed_book)
     ended -= {account.entity for account in periods[-1].accounts}
@@ -113,34 +116,28 @@ def entity_parts(summaries: Sequence[LedgerSummary]) -> tuple[EntityPart, ...]:
         replace(account, closing=None) if account.entity in ended else account for account in accounts
     )
     labels = _balance_labels(summaries)
-    return tuple(
-        EntityPart(
-            book_name(totals.entity),
-            (
-                *(
-                    [(labels[totals.entity][0], ledger_figure(totals.opening))]
-                    if not is_opening_assumed
-                    and totals.opening is not None
-                    and totals.opening + totals.change == totals.closing
-                    else []
-                ),
-                (translate_term(summaries[-1].income), ledger_figure(totals.income)),
-                (sum_name(summaries[-1].expense), ledger_figure(totals.expense)),
-                *([(_("Net internal transfers"), ledger_figure(totals.moved))] if totals.moved else []),
-                *(
-                    (label, ledger_figure(value))
-                    for label, value in passing_lines(passing_sums(summaries, totals.entity))
-                ),
-                *(
-                    [(labels[totals.entity][1], ledger_figure(totals.closing))]
-                    if totals.closing is not None
-                    else []
-                ),
-            ),
-        )
-        for totals in accounts
-        if totals.entity in labels
-    )
+    parts = []
+    for totals in accounts:
+        if totals.entity not in labels:
+            continue
+        opening_label, closing_label = labels[totals.entity]
+        amounts = []
+        if (
+            not is_opening_assumed
+            and totals.opening is not None
+            and totals.opening + totals.change == totals.closing
+        ):
+            amounts.append((opening_label, totals.opening))
+        amounts.append((translate_term(summaries[-1].income), totals.income))
+        amounts.append((sum_name(summaries[-1].expense), totals.expense))
+        if totals.moved:
+            amounts.append((_("Net internal transfers"), totals.moved))
+        amounts += passing_lines(passing_sums(summaries, totals.entity))
+        if totals.closing is not None:
+            amounts.append((closing_label, totals.closing))
+        figures = tuple((label, ledger_figure(value)) for label, value in amounts)
+        parts.append(EntityPart(book_name(totals.entity), figures))
+    return tuple(parts)
 
 
 def _balance_labels(summaries: Sequence[LedgerSummary]) -> dict[str, tuple[str, str]]:
@@ -190,10 +187,14 @@ def balance_span(
     has_gap = False
     if coverage is not None:
         start, last = covered_days(village_data, coverage, start.year)
-        has_gap = not all(coverage.joins(a.resource.period, b.resource.period) for a, b in pairwise(periods))
+        has_gap = not all(
+            coverage.joins(earlier.resource.period, later.resource.period)
+            for earlier, later in pairwise(periods)
+        )
     totals = [in_yuan(summary) for summary in periods]
     opening = None if periods[0].is_opening_assumed else totals[0].opening
-    joined = known_sum((*(t.opening for t in totals[1:]), known_sum((t.closing for t in totals[:-1]), -1)))
+    earlier_closings = known_sum((total.closing for total in totals[:-1]), -1)
+    joined = known_sum((*(total.opening for total in totals[1:]), earlier_closings))
     brought = previous_balance(village_data, periods[0]).total
     if opening is not None and joined is not None and brought is not None:
         joined += opening - brought

@@ -138,14 +138,20 @@ def _row_classes(
     file: LedgerFile, apart: Sequence[EntryKind], anchors: Mapping[str, Collection[str]]
 ) -> list[str]:
     series = file.series
-    classes = [
-        f"i-{'swap moved' if kind is EntryKind.TRANSFER else icon_of(category)}"
-        f"{' came' if came else ''}{' went' if went else ''}{' apart' if kind in apart else ''}"
-        f"{' reversal' if came < 0 or went < 0 else ''}"
-        for category, kind, came, went in zip(
-            file.filed_as, file.kinds, series.income, series.expense, strict=True
-        )
-    ]
+    classes = []
+    for category, kind, came, went in zip(
+        file.filed_as, file.kinds, series.income, series.expense, strict=True
+    ):
+        row_class = "i-swap moved" if kind is EntryKind.TRANSFER else f"i-{icon_of(category)}"
+        if came:
+            row_class += " came"
+        if went:
+            row_class += " went"
+        if kind in apart:
+            row_class += " apart"
+        if came < 0 or went < 0:
+            row_class += " reversal"
+        classes.append(row_class)
     if anchors:
         by_name: dict[str, str] = {}
         for anchor, names in anchors.items():

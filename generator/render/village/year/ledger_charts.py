@@ -38,26 +38,25 @@ _COLUMNS_HEIGHT = 168
 _LABEL_HEIGHT = 26
 # A phone has room for this many labels of three letters.
 _MOST_WIDE_TICKS = 8
-# In per cent of the width: a label that stands nearer to an edge is aligned with it.
+# A label that is nearer to an edge than this, in per cent of the width, is aligned with the edge.
 _EDGE = 20
-# More periods than these with the same figure are no peak.
+# If more periods than this share the highest figure, none is called the highest.
 _MOST_PEAKS = 3
 
 
 class BalanceLine(NamedTuple):
-    """Balances as SVG paths in a square of 100; a missing period breaks the line.
-
-    ``zero`` is the height of the axis. ``first`` and ``last`` are (day, figure). ``finding`` says how they
-    differ, and ``title`` what the line is.
-    """
+    """Balances as SVG paths in a square of 100; a missing period breaks the line."""
 
     title: str
+    # Says how the last balance differs from the first.
     finding: str
     line: str
     area: str
     dots: str
     end: str
+    # The height of the axis.
     zero: int
+    # The first and the last balance, as (date, figure).
     first: tuple[str, str]
     last: tuple[str, str]
 
@@ -166,10 +165,14 @@ def balance_line(
     paths = [" ".join(f"{x},{y}" for x, y in run) for run in runs]
     since = day(known[0].resource.period.start - timedelta(days=1))
     until = day(covered_until(known[-1].resource)) or known[-1].resource.period.title
+    is_monthly = all(period.kind == "month" for period, _summary in periods)
+    title = (
+        _("The balance at the end of each month")
+        if is_monthly
+        else _("The balance at the end of each period")
+    )
     return BalanceLine(
-        title=_("The balance at the end of each month")
-        if all(period.kind == "month" for period, _summary in periods)
-        else _("The balance at the end of each period"),
+        title=title,
         finding=_comparison(known, since, coverage),
         line="".join(f"M{path}" for path in paths),
         area="".join(f"M{path}V{zero}H{run[0][0]}z" for path, run in zip(paths, runs, strict=True)),
@@ -243,10 +246,10 @@ def recent_flows(
     if len(flows) < 2:
         return None
     kinds = {flow.period.kind for flow in flows}
-    richest = max(range(len(flows)), key=lambda index: flows[index].income)
-    dearest = max(range(len(flows)), key=lambda index: flows[index].expense)
-    most_in = max(flows[richest].income, ZERO)
-    most_out = max(flows[dearest].expense, ZERO)
+    peak_in = max(range(len(flows)), key=lambda index: flows[index].income)
+    peak_out = max(range(len(flows)), key=lambda index: flows[index].expense)
+    most_in = max(flows[peak_in].income, ZERO)
+    most_out = max(flows[peak_out].expense, ZERO)
     if not most_in + most_out:
         return None
     scale = _COLUMNS_HEIGHT / (most_in + most_out)
@@ -277,13 +280,17 @@ def recent_flows(
     columns = tuple(column(index, flow) for index, flow in enumerate(flows))
     peaks = (
         peak_label(
-            "in", rounded_amount(most_in), columns[richest].left, width, axis - columns[richest].up - 6
+            "in", rounded_amount(most_in), columns[peak_in].left, width, axis - columns[peak_in].up - 6
         ),
         peak_label(
-            "out", rounded_amount(most_out), columns[dearest].left, width, axis + columns[dearest].down + 20
+            "out", rounded_amount(most_out), columns[peak_out].left, width, axis + columns[peak_out].down + 20
         ),
     )
     is_monthly = kinds == {"month"}
+    if is_monthly:
+        title = sums.choose(_("Monthly income and spending"), _("Money in and out by month"))
+    else:
+        title = sums.choose(_("Income and spending by period"), _("Money in and out by period"))
     return FlowChart(
         income=sums.label("income"),
         expense=sums.label("expense"),
@@ -294,19 +301,15 @@ def recent_flows(
         axis=axis,
         height=_COLUMNS_HEIGHT + 2 * _LABEL_HEIGHT,
         is_monthly=is_monthly,
-        title=sums.choose(_("Monthly income and spending"), _("Money in and out by month"))
-        if is_monthly
-        else sums.choose(_("Income and spending by period"), _("Money in and out by period")),
+        title=title,
     )
 
 
 def _page_of(village_data: VillageData, resource: Resource) -> str:
     """Return a table's address, or that of its item if the period has several tables."""
-    return (
-        village_data.item_url(resource.item.name)
-        if resource.position
-        else village_data.resource_url(resource)
-    )
+    if resource.position:
+        return village_data.item_url(resource.item.name)
+    return village_data.resource_url(resource)
 
 
 def _findings(

@@ -31,8 +31,14 @@ class LedgerHistory(NamedTuple):
 def ledger_history(village_data: VillageData, item: str) -> LedgerHistory | None:
     """Return the history of an item that counts money in one series of periods; None if it has no chart."""
     resources = counted_once(village_data.items.get(item, ()))
-    known = [village_data.summaries[r.path] for r in resources if r.path in village_data.summaries]
-    if not all(map(is_in_money, known)) or any(r.slug and r.item.schemes for r in resources):
+    if any(resource.slug and resource.item.schemes for resource in resources):
+        return None
+    known = [
+        village_data.summaries[resource.path]
+        for resource in resources
+        if resource.path in village_data.summaries
+    ]
+    if not all(map(is_in_money, known)):
         return None
     summaries = [summary for _period, summary in periods_of(known) if summary is not None]
     coverage = item_coverage(village_data, item)

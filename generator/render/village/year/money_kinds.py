@@ -103,12 +103,12 @@ class KindPeriod(NamedTuple):
 
     def unsorted(self, kind: MoneyKind) -> list[Decimal]:
         """Return the sums that may belong to ``kind`` although their category does not say so."""
-        return [
-            amount * (money_factor(summary.unit) or 1)
-            for summary in self.summaries
-            for (side, word), amount in summary.unclassified.items()
-            if side == kind.side and (kind.is_standard or not word)
-        ] + self._undivided(kind)
+        amounts = []
+        for summary in self.summaries:
+            for (side, word), amount in summary.unclassified.items():
+                if side == kind.side and (kind.is_standard or not word):
+                    amounts.append(amount * (money_factor(summary.unit) or 1))
+        return amounts + self._undivided(kind)
 
     def _undivided(self, kind: MoneyKind) -> list[Decimal]:
         """Return the sums of the accounts that include ``kind``, in books that keep no sub-accounts."""

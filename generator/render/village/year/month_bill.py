@@ -199,7 +199,7 @@ class MonthBill:
 
     @property
     def figure_form(self) -> str:
-        """Return how a script writes an amount of the rows, which stands at "#"."""
+        """Return the format in which a script writes an amount of the rows; "#" is the number."""
         return in_unit("#", self.unit) if has_bare_columns() else "#"
 
     @property

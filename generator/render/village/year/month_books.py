@@ -93,7 +93,9 @@ class OwnerMoney(NamedTuple):
     @property
     def lists_accounts(self) -> bool:
         """Return whether the accounts say more than the owner's balance does."""
-        return len(self.accounts) > 1 or any(account.name or account.reported for account in self.accounts)
+        if len(self.accounts) > 1:
+            return True
+        return any(account.name or account.reported for account in self.accounts)
 
 
 class MonthBooks(NamedTuple):

@@ -52,7 +52,7 @@ _GUEST_WORDS = re.compile(
     "招待|接待|宴请|请客|餐|饭|烟|酒"
     r"|\b(?:hospitality|banquet|entertainment|restaurant|meal|lunch|dinner|liquor|wine|cigarette)(?:e?s)?\b"
 )
-# The style sheet has a rule for each of so many kinds; the last takes all further categories.
+# The style sheet has rules for this many kinds. The last one takes all further categories.
 _MOST_KINDS = 16
 
 
@@ -88,7 +88,8 @@ class YearPayments:
     def __init__(self, village_data: VillageData, year: LedgerYear) -> None:
         has_all = year.ledgers is None
         year = year.ledgers or year
-        self._village_data, self._year = village_data, year
+        self._village_data = village_data
+        self._year = year
         self.url = f"{year_url(village_data, year.year)}payments/"
         self.sums = year.sums
         self.payments = listed_payments(village_data, year.summaries)
@@ -96,7 +97,7 @@ class YearPayments:
             village_data, [summary.resource for summary in year.summaries]
         )
         sums = category_sums(year.summaries, is_income=False) if self.payments else []
-        self._anchors = {name: f"k{min(n, _MOST_KINDS - 1)}" for n, (name, _sum) in enumerate(sums)}
+        self._anchors = {name: f"k{min(rank, _MOST_KINDS - 1)}" for rank, (name, _sum) in enumerate(sums)}
         self._guests = {
             row
             for row, payment in enumerate(self.payments)
@@ -110,15 +111,14 @@ class YearPayments:
             rows[self._anchors[payment.kind]].append(row)
         rows[GUESTS] = sorted(self._guests)
         for anchor, kind_rows in rows.items():
+            if not kind_rows:
+                continue
             names = [category_name(name) for name, other in self._anchors.items() if other == anchor]
-            if kind_rows:
-                yield PaymentKind(
-                    anchor,
-                    join_list(names) or _("Entries that mention hospitality"),
-                    len(kind_rows),
-                    money_text(sum((self.payments[row].amount for row in kind_rows), ZERO)) if names else "",
-                    tuple(dict.fromkeys(row // ROWS_PER_PAGE + 1 for row in kind_rows)),
-                )
+            # The hits of the search for hospitality have no category, and are never added up.
+            total = money_text(sum((self.payments[row].amount for row in kind_rows), ZERO)) if names else ""
+            pages = tuple(dict.fromkeys(row // ROWS_PER_PAGE + 1 for row in kind_rows))
+            title = _(", ").join(names) or _("Entries that mention hospitality")
+            yield PaymentKind(anchor, title, len(kind_rows), total, pages)
 
     def kind_url(self, anchor: str) -> str:
         """Return the address that shows the largest payments of one kind; "" if it has none."""
@@ -187,13 +187,11 @@ class YearPayments:
 
         The matched words are not quoted: 烟 alone reads as tobacco, even if it is from 烟花 (fireworks).
         """
-        return (
-            _(
-                "Hospitality spending is identified only by a keyword search. "
-                "Read each matching entry to see what it was for."
-            )
-            if self._guests
-            else ""
+        if not self._guests:
+            return ""
+        return _(
+            "Hospitality spending is identified only by a keyword search. "
+            "Read each matching entry to see what it was for."
         )
 
     def pages(self, renderer: Renderer) -> Iterator[Page]:

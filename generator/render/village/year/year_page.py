@@ -91,7 +91,7 @@ _BARS = 5
 
 
 class CategoryBars(NamedTuple):
-    """One side's largest categories; the ``others`` lie behind the line ``more``."""
+    """One side's largest categories. The ``others`` are folded away behind the line ``more``."""
 
     title: str
     finding: str
@@ -103,7 +103,7 @@ class CategoryBars(NamedTuple):
 class LastYear(NamedTuple):
     """The periods that both years have, compared.
 
-    Without ``rows``, ``findings`` say that none are, and ``links`` tell what last year's bill does have.
+    If there are none, ``rows`` is empty, ``findings`` say why, and ``links`` give last year's sums.
     """
 
     findings: tuple[str, ...]
@@ -124,11 +124,7 @@ class LargePayments(NamedTuple):
 
 
 class YearView(NamedTuple):
-    """One year's bill. A year whose periods are all held back has only ``remarks``.
-
-    ``averages`` are (label, figure) per household. ``debts_remark`` says why ``debts`` is missing or old.
-    ``lasting_url`` is relative to the page, and is passed on in place of its address.
-    """
+    """One year's page. A year whose periods are all held back has only ``remarks``."""
 
     title: str
     span: str
@@ -145,11 +141,14 @@ class YearView(NamedTuple):
     last_year: LastYear | None = None
     households: int = 0
     comparison_url: str = ""
+    # The amounts per household, as (label, figure).
     averages: tuple[tuple[str, str], ...] = ()
     projects: YearProjects | None = None
     debts: Answer | None = None
+    # Says why ``debts`` is missing or old.
     debts_remark: str = ""
     is_monthly: bool = True
+    # The year's permanent address, relative to the page. It is shared instead of the page's address.
     lasting_url: str = ""
     is_neutral: bool = False
     # The sum in the page's head, and those of the ``remarks`` that only repeat it.
@@ -165,7 +164,7 @@ def year_entry(village_data: VillageData) -> tuple[NavEntry, ...]:
 def year_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
     """Yield each year's bill and its payments.
 
-    The newest bill stands at ``year/`` too, which passes on the year's own address: that one lasts.
+    The newest year is also at ``year/``. That page shares the year's own address, which is permanent.
     """
     section = year_url(village_data)
     years = ledger_years(village_data)
@@ -245,11 +244,13 @@ def year_view(
     if equation:
         figures += _closing_balance(village_data, year)
     has_rounded = any(is_rounded(value) for _label, value in figures)
+    source = join_sentences(source, basis, _("Large figures are rounded.") if has_rounded else "")
+    is_monthly = flows.is_monthly if flows else year.summaries[0].resource.period.kind == "month"
     return YearView(
         title=title,
         span=span,
         remarks=lead.remarks,
-        source=join_sentences(source, basis, _("Large figures are rounded.") if has_rounded else ""),
+        source=source,
         links=links,
         answer=lead._replace(lines=(), brief=brief.format(amount=money_text(sums.total("income")))),
         sides=side_rows(sums),
@@ -268,7 +269,7 @@ def year_view(
         projects=year_projects(village_data, year, listing),
         debts=debts,
         debts_remark=debts_remark,
-        is_monthly=flows.is_monthly if flows else year.summaries[0].resource.period.kind == "month",
+        is_monthly=is_monthly,
     )
 
 
@@ -342,7 +343,7 @@ def _name(village_data: VillageData) -> str:
 
 
 def _source_note(year: LedgerYear) -> str:
-    """Say which months rest on statements, or that transfers are left out where categories tell them."""
+    """Return which months come from statements, or else that transfers are left out of categorised sums."""
     if stated := months_of(
         summary.resource.period for summary in year.summaries if not summary.resource.item.is_ledger
     ):
@@ -484,7 +485,10 @@ def _large(village_data: VillageData, year: LedgerYear, listing: YearPayments) -
         finding = _("{span}: {text}").format(span=span_of(village_data, year.ledgers), text=finding)
     return LargePayments(
         finding=finding,
-        rows=tuple(payment_row(village_data, p, large[0].amount, *listing.notes_on(p)) for p in large),
+        rows=tuple(
+            payment_row(village_data, payment, large[0].amount, *listing.notes_on(payment))
+            for payment in large
+        ),
         guests=listing.guests_sentence(),
         guests_url=listing.kind_url(GUESTS),
         all=ListLink(title, _("By amount or category"), None, listing.url),
@@ -554,7 +558,11 @@ def _averages(
 
 def _debts(village_data: VillageData, year: LedgerYear, *, is_newest: bool) -> tuple[Answer | None, str]:
     """Return the answer of the year's last published table of debts; the newest year may take any."""
-    resources = [r for r in village_data.items.get(DEBTS, ()) if is_newest or r.period.end.year == year.year]
+    resources = [
+        resource
+        for resource in village_data.items.get(DEBTS, ())
+        if is_newest or resource.period.end.year == year.year
+    ]
     if not resources:
         return None, _no_debts_table(village_data, year)
     published = begun(

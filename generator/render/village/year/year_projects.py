@@ -45,12 +45,12 @@ class YearProjects(NamedTuple):
 
 def year_projects(village_data: VillageData, year: LedgerYear, listing: YearPayments) -> YearProjects | None:
     """Return the year's projects, those it paid most for first; None if there are none."""
-    things = [t for t in village_data.things.by_id.values() if t.newest.resource.item.layout == _LAYOUT]
-    amounts = (
-        {payment.place: payment.amount for payment in listing.payments if not payment.is_passing}
-        if things
-        else {}
-    )
+    things = [
+        thing for thing in village_data.things.by_id.values() if thing.newest.resource.item.layout == _LAYOUT
+    ]
+    if not things:
+        return None
+    amounts = {payment.place: payment.amount for payment in listing.payments if not payment.is_passing}
     projects: list[tuple[Thing, ThingMention, Decimal]] = []
     for thing in things:
         year_mentions = [entry for entry in thing.own if entry.resource.period.end.year == year.year]
@@ -64,22 +64,16 @@ def year_projects(village_data: VillageData, year: LedgerYear, listing: YearPaym
     rows = tuple(_row(village_data, *project) for project in projects)
     states = Counter(row.figure or _("No status given") for row in rows)
     tables = dict.fromkeys(entry.resource.title for _thing, entry, _paid in projects)
+    counts = []
+    for state, count in states.items():
+        wording = npgettext("projects", "{state}: {count} project", "{state}: {count} projects", count)
+        counts.append(wording.format(state=state, count=count))
+    unlisted = [thing for thing in things if thing.id not in listed]
     return YearProjects(
-        finding=join_clauses(
-            npgettext("projects", "{state}: {count} project", "{state}: {count} projects", count).format(
-                state=state, count=count
-            )
-            for state, count in states.items()
-        ),
+        finding=pgettext("clauses", ", ").join(counts),
         rows=rows,
-        source=_("The status and amount paid come from “{tables}”.").format(tables=join_list(tables)),
-        questions=tuple(
-            _left_open(
-                village_data,
-                (other_thing for other_thing in things if other_thing.id not in listed),
-                year.year,
-            )
-        ),
+        source=_("The status and amount paid come from “{tables}”.").format(tables=_(", ").join(tables)),
+        questions=tuple(_left_open(village_data, unlisted, year.year)),
     )
 
 
@@ -135,9 +129,10 @@ def _row(village_data: VillageData, thing: Thing, entry: ThingMention, paid: Dec
     notes += outcomes_of(rule, entry)
     if paid:
         notes.append(_("Paid in this year's ledger: {amount}").format(amount=money_text(paid)))
+    state = format_cell(schema.field_named(rule.now[0]), entry.cell(rule.now[0])) if rule.now else ""
     return BillRow(
         label=entry.text("lead") or thing.title,
-        figure=format_cell(schema.field_named(rule.now[0]), entry.cell(rule.now[0])) if rule.now else "",
+        figure=state,
         percent=share_of(done, agreed) if is_partly_paid else 0,
         tone="project",
         icon=project_icon(thing.title),
