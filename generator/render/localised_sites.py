@@ -19,15 +19,13 @@ def editions_of(languages: Sequence[Language]) -> tuple[SiteEdition, ...]:
     """Return the edition of each language; the main language has no address prefix."""
     # Simplified Chinese is named by its script only if the site has another.
     has_one_script = sum(language.code.partition("-")[0] == "zh" for language in languages) == 1
-    return tuple(
-        SiteEdition(
-            language.code,
-            _("中文") if language.code == SOURCE and has_one_script else translate_message(language.name),
-            f"{language.code}/" if position else "",
-            language.is_rtl,
-        )
-        for position, language in enumerate(languages)
-    )
+    editions = []
+    for position, language in enumerate(languages):
+        is_only_chinese = language.code == SOURCE and has_one_script
+        name = _("中文") if is_only_chinese else translate_message(language.name)
+        prefix = f"{language.code}/" if position else ""
+        editions.append(SiteEdition(language.code, name, prefix, language.is_rtl))
+    return tuple(editions)
 
 
 def language_argument(language: Language) -> Language | None:
@@ -66,14 +64,15 @@ def with_url_prefix(site: Site, edition: SiteEdition, editions: tuple[SiteEditio
     prefix = edition.prefix
     if not prefix:
         return site._replace(edition=edition, editions=editions)
+    pages = tuple(
+        with_language_prefix(page, site.url, prefix)
+        for page in site.pages
+        if page.url not in UNTRANSLATED_PAGES
+    )
     return site._replace(
         url=prefix + site.url,
         nav=tuple(_prefixed_entry(entry, prefix) for entry in site.nav),
-        pages=tuple(
-            with_language_prefix(page, site.url, prefix)
-            for page in site.pages
-            if page.url not in UNTRANSLATED_PAGES
-        ),
+        pages=pages,
         files=tuple(file._replace(path=f"{prefix}{file.path}") for file in site.files),
         edition=edition,
         editions=editions,

@@ -122,33 +122,36 @@ class Renderer:
             newstyle=True,
         )
         self._environment.policies["json.dumps_kwargs"] = {"sort_keys": True, "ensure_ascii": False}
-        self._environment.filters["day"] = day
-        self._environment.filters["month"] = month_of
-        self._environment.filters["said"] = translate_term
-        self._environment.filters["worded"] = in_current_language
-        self._environment.filters["anchor"] = tel_link
-        self._environment.filters["spoken"] = spoken_row
-        self._environment.filters["whole"] = no_break
-        self._environment.filters["figure_rows"] = figure_rows
-        self._environment.filters["followed_by"] = followed_by
-        self._environment.filters["aside"] = small_suffix
+        filters = {
+            "day": day,
+            "month": month_of,
+            "said": translate_term,
+            "worded": in_current_language,
+            "anchor": tel_link,
+            "spoken": spoken_row,
+            "whole": no_break,
+            "figure_rows": figure_rows,
+            "followed_by": followed_by,
+            "aside": small_suffix,
+            "unit": small_unit,
+            "rounded": rounded_amount,
+            "capitalised": capitalised,
+            "money": money_text,
+            "column": ledger_figure,
+            "signed": signed_figure,
+            "month_day": month_day,
+            "short_day": short_day,
+            "day_beside": day_beside,
+            "in_unit": in_unit,
+            "exact": exact_figure,
+            "percent_of": bar_percent,
+            "style_sheet": lambda name: page_style(name).path,
+        }
+        self._environment.filters.update(filters)
         tests: dict[str, Any] = self._environment.tests
         tests["naming"] = names_somebody
         tests["private"] = has_private_lines
-        self._environment.filters["unit"] = small_unit
-        self._environment.filters["rounded"] = rounded_amount
-        self._environment.filters["capitalised"] = capitalised
-        self._environment.filters["money"] = money_text
-        self._environment.filters["column"] = ledger_figure
         self._environment.globals["has_bare_columns"] = has_bare_columns
-        self._environment.filters["signed"] = signed_figure
-        self._environment.filters["month_day"] = month_day
-        self._environment.filters["short_day"] = short_day
-        self._environment.filters["day_beside"] = day_beside
-        self._environment.filters["in_unit"] = in_unit
-        self._environment.filters["exact"] = exact_figure
-        self._environment.filters["percent_of"] = bar_percent
-        self._environment.filters["style_sheet"] = lambda name: page_style(name).path
         self._cache = cache
         self._prefix = ""
         self._environments: dict[str, jinja2.Environment] = {}
@@ -161,7 +164,7 @@ class Renderer:
         return not self._environment.sandboxed
 
     def below(self, prefix: str) -> Renderer:
-        """Return a renderer for another language, whose pages lie below ``prefix`` ("en/")."""
+        """Return a renderer for another language, whose pages are below ``prefix`` ("en/")."""
         other = copy.copy(self)
         other._prefix = prefix
         return other

@@ -284,7 +284,7 @@ def _nav(village_data: VillageData) -> tuple[NavEntry, ...]:
 
 
 def whom_to_ask_page(village_data: VillageData, renderer: Renderer) -> Page:
-    """Return the long form of one village."""
+    """Return a village's "whom to ask" page."""
     url = whom_to_ask_url(village_data)
     content = renderer.content("whom_to_ask.html.j2", url, view=whom_to_ask_view(village_data))
     description = _(

@@ -272,13 +272,15 @@ def pack_summary(village: Village, details: SummaryDetails, as_of: date = date.m
     """Return a village's summary as compressed JSON, the form in which the cache keeps it."""
     fields = details._asdict()
     fields.update(zip(_BASIC_KEYS, _basic_fields(village, as_of), strict=True))
-    fields |= {key: [entry._asdict() for entry in getattr(details, key)] for key in _LISTS}
+    for key in _LISTS:
+        fields[key] = [entry._asdict() for entry in getattr(details, key)]
     return pack_text(json.dumps(fields, ensure_ascii=False, sort_keys=True, default=dict))
 
 
 def _unpack_details(content: bytes) -> SummaryDetails:
     fields = json.loads(unpack_text(content))
-    fields |= {key: [kind(**entry) for entry in fields.get(key, ())] for key, kind in _LISTS.items()}
+    for key, kind in _LISTS.items():
+        fields[key] = [kind(**entry) for entry in fields.get(key, ())]
     if fields.get("balance"):
         fields["balance"] = HomeBalance(*fields["balance"])
     return SummaryDetails(**{key: fields[key] for key in SummaryDetails._fields if key in fields})

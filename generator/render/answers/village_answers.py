@@ -48,7 +48,6 @@ from generator.render.answers.ledger_answers import (
     largest_answers,
     month_answer,
 )
-from generator.render.answers.longer_lists import length_of, lists_recipients
 from generator.render.answers.plain_answers import (
     CLOSED,
     ROWS,
@@ -456,8 +455,8 @@ def _earlier_events(village_data: VillageData, item_name: str, now: list[Answer]
     current = village_data.once(_current, item_name)
     paths = {resource.path for resource in current}
     lengths = {
-        answer.name: length_of(village_data, resource)
-        for resource in filter(lists_recipients, current)
+        answer.name: _length_of(village_data, resource)
+        for resource in filter(_lists_recipients, current)
         for answer in resource_answers(village_data, resource)
     }
     for resource in reversed(village_data.items.get(item_name, ())[-_EVENTS:]):
@@ -465,7 +464,7 @@ def _earlier_events(village_data: VillageData, item_name: str, now: list[Answer]
             for answer in resource_answers(village_data, resource):
                 if answer.name in (ROWS, CLOSED):
                     continue
-                length = length_of(village_data, resource) if lists_recipients(resource) else 0
+                length = _length_of(village_data, resource) if _lists_recipients(resource) else 0
                 if answer.asked[0] not in questions:
                     asked = tuple(question for question in answer.asked if question not in questions)
                 elif length > lengths.get(answer.name, length):
@@ -475,3 +474,15 @@ def _earlier_events(village_data: VillageData, item_name: str, now: list[Answer]
                 questions.update(asked)
                 lengths[answer.name] = length
                 yield _dated(answer, resource.stem)._replace(asked=asked)
+
+
+def _lists_recipients(resource: Resource) -> bool:
+    """Return whether a record names the recipients of schemes, and nothing says whether they are all."""
+    item = resource.item
+    return item.is_private and item.cadence == "event" and bool(item.schemes)
+
+
+def _length_of(village_data: VillageData, resource: Resource) -> int:
+    """Return how many rows a list has, which stays public after its display."""
+    totals = village_data.closed.get(resource.path)
+    return totals.rows if totals is not None else len(resource.table)

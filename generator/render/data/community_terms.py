@@ -1,4 +1,4 @@
-"""Says the schemas' terms as people do: a community is no village, and nobody says 组级集体."""
+"""Replaces the schemas' terms with everyday ones: a community is not a village, and nobody says 组级集体."""
 
 from __future__ import annotations
 

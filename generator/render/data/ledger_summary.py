@@ -69,7 +69,7 @@ class LedgerSummary:
     income_by: dict[tuple[str, str], Decimal]
     expense_by: dict[tuple[str, str], Decimal]
     largest: dict[str, LargestExpense]
-    # The money of a nature, by side, entity and category.
+    # The money that is neither earned nor spent, such as a loan, by side, entity and category.
     passing: dict[tuple[str, str, str], Decimal] = field(default_factory=dict)
     # The money whose category is neither standard nor mapped, by side and the village's word. The word is ""
     # for entries without a category. The income and expense in ``accounts`` include this money.
@@ -138,15 +138,11 @@ def summarise_all(package: Package) -> dict[str, LedgerSummary]:
     tables = [resource for resource in package.resources if is_money_table(resource)]
     summaries = {resource.path: summarise(resource, package.resources, package.words) for resource in tables}
     for item in dict.fromkeys(resource.item.name for resource in tables if not resource.item.is_private):
-        item_summaries = [
-            item_summary for item_summary in summaries.values() if item_summary.resource.item.name == item
-        ]
-        if all(ledger_summary.resource.item.has_check(RunningBalance) for ledger_summary in item_summaries):
-            balances = ledger_balances(
-                package, item, Ledger(ledger_summary.file for ledger_summary in item_summaries)
-            )
+        item_summaries = [summary for summary in summaries.values() if summary.resource.item.name == item]
+        if all(summary.resource.item.has_check(RunningBalance) for summary in item_summaries):
+            balances = ledger_balances(package, item, Ledger(summary.file for summary in item_summaries))
         else:
-            balances = dict(closing_balances(ledger_summary.resource for ledger_summary in item_summaries))
+            balances = dict(closing_balances(summary.resource for summary in item_summaries))
         for summary in item_summaries:
             table = summary.resource
             summaries[table.path] = replace(summary, period_balance=balances[table.period])
@@ -280,7 +276,7 @@ def category_name(category: str, *, is_rest: bool) -> str:
 def category_label(category: str, of_other_side: Container[str], side: str) -> str:
     """Return ``category``, with a note if it belongs to the other side of the ledger.
 
-    Else a page would say that the village's money comes from 其他支出.
+    Without the note, a page would say that the village's money comes from 其他支出 (other spending).
     """
     if category not in of_other_side:
         return category
@@ -368,12 +364,13 @@ def _added(files: Sequence[LedgerSummary]) -> LedgerSummary:
         if totals.entity in accounts:
             accounts[totals.entity].append(totals)
     largest = [entry for file in files for entry in file.largest.items()]
+    furthest = max(files, key=lambda summary: covered_until(summary.resource, date.min) or date.min)
+    entity_sums = []
+    for entity, parts in accounts.items():
+        entity_sums.append(added_up(entity, parts) if len(parts) > 1 else parts[0])
     return replace(
-        max(files, key=lambda summary: covered_until(summary.resource, date.min) or date.min),
-        accounts=tuple(
-            added_up(entity, entity_totals) if entity_totals[1:] else entity_totals[0]
-            for entity, entity_totals in accounts.items()
-        ),
+        furthest,
+        accounts=tuple(entity_sums),
         added_files=tuple(resource for summary in files for resource in summary.resources),
         income_count=sum(summary.income_count for summary in files),
         expense_count=sum(summary.expense_count for summary in files),

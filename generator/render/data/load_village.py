@@ -61,9 +61,8 @@ def load_village(
     checked_village, corrections = checked or check_with_corrections(package, config, as_of, timeline)
     if kept := [resource for resource in checked_village.package.resources if resource.waiting]:
         versions, timeline = until_shown(history, kept)
-        stored = check_receipts(checked_village.package, config, partial(look_up, store_of(config.settings)))[
-            1
-        ]
+        find_receipt = partial(look_up, store_of(config.settings))
+        stored = check_receipts(checked_village.package, config, find_receipt)[1]
     today = None if today == as_of or config.settings.is_demo else today
     if today is not None:
         obligations = tuple(

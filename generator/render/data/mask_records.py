@@ -63,10 +63,11 @@ def masked_village(checked_village: CheckedVillage, root: Path) -> CheckedVillag
         resource, line = obligation.resource, obligation.publication
         if not masker.has_hits and (resource is None or not resource.findings):
             return obligation
+        corrections = tuple(lines[correction.line] for correction in obligation.corrections)
         return obligation._replace(
             resource=resource and by_path[resource.path],
             publication=line and lines[line.line],
-            corrections=tuple(lines[correction.line] for correction in obligation.corrections),
+            corrections=corrections,
         )
 
     package = replace(
@@ -129,7 +130,9 @@ class _VillageMasker:
         content = resource.committed
         table = self._table(resource.table, titles, is_allowed)
         parts = {name: self._table(part, titles, is_allowed) for name, part in resource.parts.items()}
-        is_masked = table is not resource.table or any(parts[n] is not resource.parts[n] for n in parts)
+        is_masked = table is not resource.table or any(
+            parts[name] is not resource.parts[name] for name in parts
+        )
         if content and (is_masked or (resource.item.is_document and b"#" in content)):
             offices = self._offices_for(decode_or_none(content) or "")
             content = masked_file(resource.path, content, is_allowed, offices) or None
@@ -139,11 +142,8 @@ class _VillageMasker:
 
     def _table(self, table: Table, titles: Cells, is_allowed: IsAllowed) -> Table:
         strings = {field.name for field in table.schema.fields if field.type == "string"}
-        names = [
-            field.name
-            for field in table.schema.fields
-            if field.name in table.texts and (field.name in strings or is_birth_heading(field.name))
-        ]
+        present = [field.name for field in table.schema.fields if field.name in table.texts]
+        names = [name for name in present if name in strings or is_birth_heading(name)]
         texts: dict[str, list[str]] = {}
         values: dict[str, list[object]] = {}
         columns = {name: table.texts[name] for name in names}
@@ -219,11 +219,9 @@ class _VillageMasker:
                 message = message.replace(argument, masked)
                 hint = hint.replace(argument, masked)
                 arguments[name] = masked
-        return (
-            finding
-            if arguments == finding.facts
-            else replace(finding, message=message, hint=hint, facts=arguments)
-        )
+        if arguments == finding.facts:
+            return finding
+        return replace(finding, message=message, hint=hint, facts=arguments)
 
     def _mask_quotation(self, text: str) -> str:
         for value in sorted(self._masks, key=lambda value: (-len(value), value)):

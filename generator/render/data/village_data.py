@@ -66,27 +66,29 @@ _Facts = TypeVarTuple("_Facts")
 
 @dataclass(frozen=True, slots=True)
 class VillageData:
-    """A checked village: obligations, public tables and ledger summaries by path, resources by item.
-
-    A list that may not be shown today has no table; its totals are in ``closed``. ``receipts`` are the stored
-    receipts by SHA-256, ``replies`` the published answers by path. ``prefix`` is the folder of the current
-    language ("en/"); the addresses returned here do not include it. ``things`` indexes the subjects, such as
-    roads, that have a page of their own. ``shown`` is the fingerprint of the pages for the publication log.
-    """
+    """A checked village, with everything that its pages may show."""
 
     checked_village: CheckedVillage
     config: CountyConfig
     versions: LastCommits
+    # By path: the records' obligations, the money tables' summaries, and the public tables.
     obligations: Mapping[str, Obligation]
     summaries: Mapping[str, LedgerSummary]
     tables: Mapping[str, Table]
+    # By path, the totals of the lists that may not be shown today. These lists are not in ``tables``.
     closed: Mapping[str, Totals]
+    # The records of each item.
     items: Mapping[str, tuple[Resource, ...]]
+    # The stored receipts, by SHA-256.
     receipts: Mapping[str, Stored] = field(default_factory=dict)
+    # The published answers, by the path of the record that was asked about.
     replies: Mapping[str, tuple[Reply, ...]] = field(default_factory=dict)
     corrections: CorrectionHistory = NO_CORRECTIONS
+    # The folder of the current language, such as "en/". The addresses that this class returns omit it.
     prefix: str = ""
+    # The subjects, such as roads, that have a page of their own.
     things: Things = field(default_factory=lambda: Things((), {}))
+    # The fingerprint of the pages, for the publication log.
     shown: ShownVillage | None = None
     # Today's date, if the village is checked as of another date.
     today: date | None = None
@@ -97,11 +99,11 @@ class VillageData:
     guides: tuple[GuideInForce, ...] = ()
     # The ledgers that agreed with the bank as they are now, by path.
     reconciled: Mapping[str, Reconciled] = field(default_factory=dict)
-    # The later days on which a page made so far would read otherwise; copies share it.
+    # The future dates on which one of the pages rendered so far would change. Copies share this set.
     awaited: set[date] = field(default_factory=set, repr=False, compare=False)
-    # The paths of the tables that were handed in before their period was over.
+    # The paths of the tables that were submitted before their period was over.
     unfinished: frozenset[str] = frozenset()
-    # By path, the earlier records with whose corrections a published balance has moved.
+    # By path, the earlier records whose corrections changed a published balance.
     followed: Mapping[str, list[BalanceCause]] = field(default_factory=dict)
     # The subsidy schemes, the most recently paid first.
     schemes: list[Scheme] = field(default_factory=list, repr=False, compare=False)
@@ -151,9 +153,9 @@ class VillageData:
         return MoneySums((self.summaries[resource.path] for resource in resources), beside=compared)
 
     def once(self, compute: Callable[[VillageData, *_Facts], _Result], *facts: *_Facts) -> _Result:
-        """Return ``compute(self, *facts)``, computed once for each language; nobody may change the result.
+        """Return ``compute(self, *facts)``, cached for each language. Callers must not change the result.
 
-        A resource among the ``facts`` is known by its path. A copy made by ``replace`` begins anew.
+        A resource among the ``facts`` is identified by its path. A copy made by ``replace`` starts empty.
         """
         language = current_language()
         key: tuple[object, ...] = (compute, language and language.code)
@@ -268,8 +270,14 @@ def village_data(
     items: dict[str, list[Resource]] = {}
     for resource in resources:
         items.setdefault(resource.item.name, []).append(resource)
-    public_tables = {r.path: public_table(r, obligations.get(r.path)) for r in publishable(resources)}
-    tables = {path: table for path, table in public_tables.items() if table is not None}
+    tables = {}
+    closed = {}
+    for resource in publishable(resources):
+        table = public_table(resource, obligations.get(resource.path))
+        if table is None:
+            closed[resource.path] = totals_of_closed(resource)
+        else:
+            tables[resource.path] = table
     # The commits of a demonstration were not made on its days.
     history = (versions, timeline) if config.settings.as_of is None else (NO_VERSIONS, NO_TIMELINE)
     return VillageData(
@@ -279,9 +287,7 @@ def village_data(
         obligations=obligations,
         summaries=summarise_all(checked_village.package),
         tables=tables,
-        closed={
-            r.path: totals_of_closed(r) for r in resources if r.path in public_tables and r.path not in tables
-        },
+        closed=closed,
         items={name: tuple(item_resources) for name, item_resources in items.items()},
         receipts=receipts or {},
         replies=replies_in(resources, tables),
@@ -307,13 +313,15 @@ def _with_references(village: CheckedVillage, pages: Mapping[PageName, PageRefer
         if page is not None and page.numbers == tuple(row_keys(table, table.schema)):
             revised[resource.path] = replace(resource, table=replace(table, references=page.references))
     resources = tuple(revised.get(resource.path, resource) for resource in village.package.resources)
-    obligations = tuple(
-        obligation._replace(resource=revised[obligation.resource.path])
-        if obligation.resource is not None and obligation.resource.path in revised
-        else obligation
-        for obligation in village.obligations
+    obligations = []
+    for obligation in village.obligations:
+        if obligation.resource is not None and obligation.resource.path in revised:
+            obligations.append(obligation._replace(resource=revised[obligation.resource.path]))
+        else:
+            obligations.append(obligation)
+    return village._replace(
+        package=replace(village.package, resources=resources), obligations=tuple(obligations)
     )
-    return village._replace(package=replace(village.package, resources=resources), obligations=obligations)
 
 
 def _read_schemes(resources: Sequence[Resource], config: CountyConfig) -> list[Scheme]:
@@ -336,7 +344,7 @@ def corrections_for_readers(
     masked = replace(corrections, entries=tuple(map(_without_names, corrections.entries)), rereads=())
     combined = with_register(masked, corrected_lines(package, config))
     entries = without_withheld(without_named_facts(combined.entries), package)
-    # A cell that is hidden already no longer tells which name it lost. The register adds rows of its own.
+    # The unmasked entries still have the names that were removed, and the register adds further rows.
     names = names_removed_by((*corrections.entries, *combined.entries))
     public = without_removed_names(entries, names, package)
     return replace(combined, entries=tuple(public), for_auditors=tuple(entries))

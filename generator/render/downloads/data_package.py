@@ -223,15 +223,15 @@ def word_files(village_data: VillageData) -> list[File]:
     package = village_data.checked_village.package
     if not package.words:
         return []
-    shown = {
-        ((resource.item.ledger or resource.item).name, field.name, word)
-        for resource in package.resources
-        if resource.path in village_data.tables and not resource.item.is_private
-        for table in (resource.table, *resource.parts.values())
-        for name, field in (*table.schema.open_fields.items(), category_column(resource.item))
-        if field
-        for word in table.texts.get(name, ())
-    }
+    shown = set()
+    for resource in package.resources:
+        if resource.path not in village_data.tables or resource.item.is_private:
+            continue
+        item = resource.item.ledger or resource.item
+        for table in (resource.table, *resource.parts.values()):
+            for name, field in (*table.schema.open_fields.items(), category_column(resource.item)):
+                if field:
+                    shown |= {(item.name, field.name, word) for word in table.texts.get(name, ())}
     catalogue = village_data.config.catalogue
     lines = [line for line in package.words if line[:3] in shown and is_usable(line, catalogue)]
     if not lines:

@@ -57,7 +57,8 @@ def village_data_rows(
     A held-back table appears among the periods but has no rows; lists of persons appear in neither.
     A ledger in a currency of its own has no rows either, since the county's columns are added up as yuan.
     """
-    village_cells = _village_cells(village_data.village)
+    village = village_data.village
+    village_cells = (village.slug, village.code, village.name)
     for resource in village_data.checked_village.package.resources:
         yield from summable_rows(resource, language)
         if (resource.item.name, "") not in tables:
@@ -87,10 +88,6 @@ def log_rows(entries: Iterable[LogEntry]) -> Iterator[tuple[str, Row]]:
         for path, digest in sorted(entry.changes.items()):
             # A cell must be UTF-8 but a file name need not be: escape other bytes as the log does.
             yield LOG_CHANGES, (entry.number, path.encode("utf-8", "backslashreplace").decode(), digest)
-
-
-def _village_cells(village: Village) -> tuple[str, str, str]:
-    return village.slug, village.code, village.name
 
 
 def _period(village_data: VillageData, resource: Resource) -> Row:

@@ -263,7 +263,8 @@ def item_tables(catalogue: Catalogue, language: str = "") -> dict[tuple[str, str
             continue
         table_name = _free_name(name, taken)
         newest_first = versions[::-1]
-        for number, part in enumerate(("", *_parts_of(newest_first))):
+        parts = dict.fromkeys(part for item in newest_first for part in item.parts)
+        for number, part in enumerate(("", *parts)):
             schemas = [item.parts.get(part) if part else item.schema for item in newest_first]
             table = _table(newest_first[0], part, list(filter(None, schemas)), language)
             own_name = _free_name(f"{table_name}_{number}", taken) if part else table_name
@@ -278,10 +279,6 @@ def _free_name(name: str, taken: set[str]) -> str:
     while name in taken:
         name += "_item"
     return name
-
-
-def _parts_of(versions: Sequence[DisclosureItem]) -> Iterable[str]:
-    return dict.fromkeys(part for item in versions for part in item.parts)
 
 
 def _table(item: DisclosureItem, part: str, schemas: Sequence[TableSchema], language: str) -> ExportTable:

@@ -13,7 +13,7 @@ from generator.privacy.detectors.detect_personal_data import office_lines
 from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import day
 
-# The desk writes a reviewer as her role with her account after it.
+# The desk records a reviewer as a role, followed by the account in brackets.
 ACCOUNT = re.compile(r"(?:（| \()([A-Za-z0-9_.@-]+)[）)](?=、|；|$)")
 
 
@@ -23,7 +23,9 @@ def first_public(village_data: VillageData, path: str) -> tuple[date | None, boo
     line = obligation.first_posting if obligation is not None else None
     posted = line.posted_from if line is not None and line.location != ONLINE else None
     logged = village_data.corrections.logged.get(path)
-    return (logged, True) if logged is not None and (posted is None or logged <= posted) else (posted, False)
+    if logged is not None and (posted is None or logged <= posted):
+        return logged, True
+    return posted, False
 
 
 def offices_of(village_data: VillageData) -> frozenset[str]:
@@ -34,7 +36,10 @@ def offices_of(village_data: VillageData) -> frozenset[str]:
 def own_corrections(village_data: VillageData, path: str) -> tuple[Correction, ...]:
     """Return the corrections of the table at ``path``, newest first, back to when it replaced another."""
     entries = village_data.corrections.of(path)
-    return entries[: next((at + 1 for at, entry in enumerate(entries) if entry.is_replaced), None)]
+    for count, entry in enumerate(entries, 1):
+        if entry.is_replaced:
+            return entries[:count]
+    return entries
 
 
 def _newest_explained(village_data: VillageData, path: str) -> Correction | None:
@@ -47,7 +52,7 @@ def _newest_explained(village_data: VillageData, path: str) -> Correction | None
 
 
 def is_newest_an_update(village_data: VillageData, path: str) -> bool:
-    """Return whether the change that ``newest_reason`` tells of corrected nothing."""
+    """Return whether the change that ``newest_reason`` reports is an update rather than a correction."""
     newest = _newest_explained(village_data, path)
     return newest is not None and newest.is_update
 

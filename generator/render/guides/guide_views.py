@@ -44,8 +44,8 @@ def guide_view(village_data: VillageData, entry: GuideInForce) -> GuideView:
     return GuideView(
         anchor=entry.anchor,
         question=translate_term(guide.asked[0]),
-        sentences=tuple(_("{text}.").format(text=summary) for summary in summaries),
-        basis=_(", ").join(citations),
+        sentences=tuple(map(as_sentence, summaries)),
+        basis=join_list(citations),
         services=tuple(_services(village_data, guide.rows)) if guide.rows else (),
     )
 

@@ -72,13 +72,13 @@ def public_files(
 ) -> tuple[File, ...]:
     """Return the files that only the public site has: search scripts and the service worker.
 
-    The worker lies at the top, so that it may cache every page, and at a fixed address, so that browsers find
+    The worker is at the root, so that it may cache every page, and at a fixed address, so that browsers find
     its next version. It lists ``assets`` by name, and the scripts' translations for each of ``languages``.
     """
     theme = page_renderer.config.theme
     search = linked_files(theme, page_renderer.config.extra["search"])
     of_languages = language_files(page_renderer, languages)
-    # Sending a picture takes a network anyway, so its scripts are kept from their first use.
+    # Sending a picture needs a network anyway, so its scripts are cached only when they are first used.
     later = {published_name(theme, name) for name in PICTURE_SCRIPTS}
     first = [file.path for file in (*assets, *of_languages) if file.path not in later]
     head = f"self.cunwuAssets = {json.dumps(first)};\n"

@@ -54,8 +54,10 @@ def _without_variables(css: str, wanted: Container[str]) -> Iterator[str]:
             yield prelude
         elif prelude.startswith(("@media", "@supports")):
             yield f"{prelude}{{{''.join(_without_variables(body, wanted))}}}"
-        elif kept := _DEFINITION.sub(lambda match: match[0] if match[1] in wanted else "", body).strip("; "):
-            yield f"{prelude}{{{kept}}}"
+        else:
+            declarations = _DEFINITION.sub(lambda match: match[0] if match[1] in wanted else "", body)
+            if kept := declarations.strip("; "):
+                yield f"{prelude}{{{kept}}}"
 
 
 def _can_match(selector: str, classes: Container[str]) -> bool:

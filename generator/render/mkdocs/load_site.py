@@ -34,16 +34,15 @@ def load_site(root: Path, village: str | None, today: date | None = None) -> Sit
     require_valid_checks(config.catalogue)
     county = walk_county(config)
     villages = [candidate for candidate in county.villages if candidate.kind in ("village", "community")]
-    chosen = county.village_named(village) if village else (villages[0] if villages else None)
+    chosen = county.village_named(village) if village else next(iter(villages), None)
     if chosen is None:
         raise SetupError(_("Village “{village}” not found").format(village=village or ""))
     with lazy_messages():
         records = read_with_receipts(PackageReader(config), chosen, config)
         as_of = config.settings.as_of
         if as_of is None:
-            as_of = max(
-                (r.period.end for r in records[0].resources), default=config.settings.disclosure_start
-            )
+            ends = (resource.period.end for resource in records[0].resources)
+            as_of = max(ends, default=config.settings.disclosure_start)
         village_data = load_village(
             records, config, as_of, read_history(chosen, config), today=today or date.min
         )

@@ -64,7 +64,8 @@ class _Links(Treeprocessor):
 
     def __init__(self, md: Markdown, address: Callable[[str], str], picture: Callable[[str], str]) -> None:
         super().__init__(md)
-        self._address, self._picture = address, picture
+        self._address = address
+        self._picture = picture
 
     def run(self, root: Element) -> None:
         for link in root.iter("a"):

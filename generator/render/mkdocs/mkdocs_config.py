@@ -49,7 +49,7 @@ def load_configuration(root: Path, settings: Settings, mkdocs_file: MkDocsFile |
     if isinstance(theme, dict) and not (root / str(theme.get("custom_dir", ""))).is_dir():
         # git stores no empty folder, so a county without a custom theme has no theme folder.
         theme.pop("custom_dir", None)
-    # The pages come finished from memory: no hook, no Markdown and no folder of documents takes part.
+    # The pages are already rendered, so MkDocs needs no hooks, Markdown extensions or documents.
     config.load_dict({"hooks": [], "markdown_extensions": [], "plugins": [], "docs_dir": str(PACKAGE_THEME)})
     given_name = config.get("repo_name")
     errors, _warnings = config.validate()
@@ -82,7 +82,8 @@ def theme_folder(config: MkDocsConfig, root: Path) -> Path:
 def complete_configuration(config: MkDocsConfig, settings: Settings, mkdocs_file: MkDocsFile) -> None:
     """Add the package's theme folder, and the county's own files and template variables, to ``config``."""
     place_theme(config.theme)
-    config.theme["own_files"], config.theme["colour"] = mkdocs_file.files, mkdocs_file.colour
+    config.theme["own_files"] = mkdocs_file.files
+    config.theme["colour"] = mkdocs_file.colour
     config.theme["has_own_site"] = bool(
         mkdocs_file.logo or mkdocs_file.menu or config.extra["has_custom_main"]
     )

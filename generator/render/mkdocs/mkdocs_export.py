@@ -29,7 +29,7 @@ from generator.render.mkdocs.theme_folder import SPEAKING_SCRIPTS, base_styles
 from generator.render.templating.county_theme import CountyTheme
 from generator.render.templating.own_assets import PACKAGE_THEME
 
-# Python-Markdown looks for fences before it looks for HTML: neither sign may appear at the head of a line.
+# Python-Markdown looks for code fences before HTML, so these characters must not begin a line.
 _FENCES = str.maketrans({"`": "&#96;", "~": "&#126;"})
 
 
@@ -97,7 +97,7 @@ def copy_theme(config: MkDocsConfig, target: Path) -> None:
     custom = CountyTheme(theme_folder(config, Path(config.config_file_path).parent))
     write_bytes(target / MATERIAL_BASE, material_base(config.theme, custom)[0].encode())
     if config.theme.custom_dir is not None:
-        # The county's layouts for items have done their work, and MkDocs would publish them as they are.
+        # Item layouts are already rendered, and MkDocs would publish them as plain files.
         for name in sorted(custom.used):
             if not name.endswith((".j2", ".md")):
                 write_bytes(target / name, (custom.folder / name).read_bytes())

@@ -75,7 +75,8 @@ class PageFrameCache:
     """Stores page frames in ``folder``, one file per menu; ``setup_digest`` hashes the configuration."""
 
     def __init__(self, folder: Path, setup_digest: str) -> None:
-        self._folder, self._setup = folder, setup_digest
+        self._folder = folder
+        self._setup = setup_digest
 
     def of(self, menu: Menu) -> dict[FrameKey, PageFrame]:
         """Return the cached frames of ``menu``."""

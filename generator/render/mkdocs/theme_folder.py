@@ -38,7 +38,7 @@ SEARCH_SCRIPTS = (
     "assets/english_passages.js",
     "assets/figure_kinds.js",
 )
-# Loaded by the first script on a tap, or on the pages that need them. It names them, so no page has to.
+# The first script loads these on a tap, or on the pages that need them, so no page links to them.
 _FIRST_SCRIPT = "assets/cunwu.js"
 # Published at the start of the first script, also of a county's copy, so that every other script can use it.
 _FORMAT_SCRIPT = "assets/format.js"
@@ -102,22 +102,24 @@ def content_of(theme: Theme, name: str) -> bytes:
             )
     is_ours = source.is_relative_to(PACKAGE_THEME)
     content = source.read_bytes() if is_ours else shown_content(source)
-    if _DIGEST.sub("", name) in SPEAKING_SCRIPTS:
+    plain_name = _DIGEST.sub("", name)
+    if plain_name in SPEAKING_SCRIPTS:
         content = file_with_chinese_messages(content, source.suffix)
-    if _DIGEST.sub("", name) == _FIRST_SCRIPT:
+    if plain_name == _FIRST_SCRIPT:
         content = content_of(theme, _FORMAT_SCRIPT) + b"\n" + content
-    for script in _LOADED_BY.get(_DIGEST.sub("", name), ()):
+    for script in _LOADED_BY.get(plain_name, ()):
         content = content.replace(f'"{script}"'.encode(), f'"{published_name(theme, script)}"'.encode())
     if is_ours and source.suffix == ".css":
         content = _IMPORT.sub(lambda match: content_of(theme, match[1].decode()), content)
-    elif _DIGEST.sub("", name) == STYLE:
+    elif plain_name == STYLE:
         # A copy of our file imports the built-in styles, which are already loaded before it.
         content = content.replace(f'@import "../{BASE_STYLE}";'.encode(), b"")
-    if _DIGEST.sub("", name) == BASE_STYLE and theme.get("has_templates"):
+    if plain_name == BASE_STYLE and theme.get("has_templates"):
         content += b"".join(content_of(theme, sheet) for sheet in _CUSTOM_STYLES)
-    if _DIGEST.sub("", name) == STYLE:
-        content += content_of(theme, "assets/own_site.css") if theme.get("has_own_site") else b""
-        content += colour_rules(theme["colour"]).encode() if theme.get("colour") else b""
+    if plain_name == STYLE and theme.get("has_own_site"):
+        content += content_of(theme, "assets/own_site.css")
+    if plain_name == STYLE and theme.get("colour"):
+        content += colour_rules(theme["colour"]).encode()
     return compact(content, source.suffix) if is_ours else content
 
 

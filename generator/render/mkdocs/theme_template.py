@@ -150,7 +150,7 @@ class ThemeTemplate:
             feeds=(),
             config=with_names(self.config, site.name, name=short_name(site), home=site.url),
         )
-        # What stands in the article has its styles from cunwu.css alone.
+        # The article's content is styled by cunwu.css alone.
         page = self.render(context).replace("md-typeset", "")
         theme = self.config.theme
         if not theme["has_templates"]:

@@ -29,21 +29,24 @@ def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]
     rows += (f"entries: {commitment.rows}",)
     # These messages are identical in Chinese. Earlier versions used the second one on English pages.
     sum_wordings = (_("“{heading}” totals {total}"), _("{name}: {total} in total"))
-    sums = (
-        tuple(
-            wording.format(heading=translate_term(name), name=translate_term(name), total=formatted)
-            for wording in sum_wordings
-            for formatted in (
-                amount(total),
-                f"{total:,}",
-                in_unit(amount(total), "元"),
-                # Earlier versions wrote ¥1,200.00 on English pages.
-                _("¥{figure}").format(figure=amount(total)),
-                *(in_unit(f"{total:,}", unit) for unit in COUNTED_UNITS),
-                *(in_unit(f"{total:,}", translate_message(unit)) for unit in TIMES_COUNTED.values()),
-            )
+    sums = []
+    for name, total in commitment.totals.items():
+        if not total:
+            continue
+        heading = translate_term(name)
+        figures = (
+            amount(total),
+            f"{total:,}",
+            in_unit(amount(total), "元"),
+            # Earlier versions wrote ¥1,200.00 on English pages.
+            _("¥{figure}").format(figure=amount(total)),
+            *(in_unit(f"{total:,}", unit) for unit in COUNTED_UNITS),
+            *(in_unit(f"{total:,}", translate_message(unit)) for unit in TIMES_COUNTED.values()),
         )
-        for name, total in commitment.totals.items()
-        if total
-    )
+        texts = (
+            wording.format(heading=heading, name=heading, total=figure)
+            for wording in sum_wordings
+            for figure in figures
+        )
+        sums.append(tuple(texts))
     return (rows, *sums)

@@ -1,7 +1,7 @@
 """Renders rows as HTML that shows as cards on a phone and as a table on a wide screen.
 
 A "folded" row is collapsed to one line on a phone until it is tapped. The "lead" column names a row.
-The schema's ``row`` says which columns stand in that line; without it they are guessed from their roles.
+The schema's ``row`` names the columns in that line; without it they are guessed from their roles.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ _AMOUNT_ROLES = ("amount", "closing", "votes", "count")
 _STATUS_ROLES = ("post", "outcome", "stage", "category")
 # A row is folded only if that hides at least this many columns.
 _MIN_HIDDEN_COLUMNS = 3
-# A desk has room for this many columns; the styles of a broad table count on the number.
+# A desktop screen has room for this many columns. The styles of a broad table depend on this number.
 _DESK_COLUMNS = 12
 _FACTOR_ROLES = ("entity", "quantity", "measure", "standard")
 _LEADING_ROLES = ("lead", "person", "candidate", "stage", "round", "body", "series")
@@ -123,12 +123,12 @@ class TableLayout(NamedTuple):
 
 def unfilled_columns(table: Table) -> tuple[str, ...]:
     """Return the optional columns of ``table`` that are empty, and the column of receipts."""
-    return tuple(
-        field.name
-        for field in table.schema.fields
-        if field.role == ROLE
-        or (not field.is_required and all(map(is_, table.column(field.name), repeat(None))))
-    )
+    unfilled = []
+    for field in table.schema.fields:
+        is_empty = not field.is_required and all(map(is_, table.column(field.name), repeat(None)))
+        if is_empty or field.role == ROLE:
+            unfilled.append(field.name)
+    return tuple(unfilled)
 
 
 def heading(field: Field) -> str:
@@ -148,7 +148,7 @@ def _states_unit(name: str, unit: str) -> bool:
 def _named_columns(fields: Sequence[Field], parts: Mapping[str, str]) -> dict[str, str]:
     """Return the columns that a schema puts in the line of a row, each with its further classes."""
     shown = {field.name: parts[field.name] for field in fields if parts.get(field.name) in _PART_CLASSES}
-    # An amount ends the last line. Alone, or if a state is there, it stands beside the outcome or the title.
+    # An amount ends the last line. If it is alone or the row has a state, it moves to the outcome or title.
     present = set(shown.values())
     place = ""
     if len(present) == 1 or "state" in present:
@@ -183,16 +183,16 @@ def _summary_columns(lead: Field, fields: Sequence[Field]) -> dict[str, str]:
 
 
 def _minor_columns(fields: Sequence[Field], summary: Mapping[str, str]) -> dict[str, str]:
-    """Return the columns for which even a desk has no room until a row is opened, each with its class.
+    """Return the columns that even a desktop screen hides until a row is opened, each with its class.
 
     Remarks go first, then the factors of an amount, then the earliest dates, then the last columns.
     """
     others = [field for field in fields[1:] if field.name not in summary]
-    remarks = (
-        field
-        for field in others
-        if field.type == "string" and not (field.is_required or field.role or "enum" in field.constraints)
-    )
+    remarks = []
+    for field in others:
+        is_constrained = field.is_required or field.role or "enum" in field.constraints
+        if field.type == "string" and not is_constrained:
+            remarks.append(field)
     factors = (field for field in others if field.role in _FACTOR_ROLES)
     dates = (field for field in others if field.type == "date")
     names = list(dict.fromkeys(field.name for field in (*remarks, *factors, *dates, *reversed(others))))
@@ -278,8 +278,11 @@ def row_fragments(
     fragments: list[str | Sequence[str]] = list(_row_start_tags(table, total, keys, attributes))
     for opening, column in zip(form.opens, columns, strict=True):
         # A bill's row has several empty cells, which need no label.
-        is_sparse = attributes and opening.startswith("</td>") and not all(column)
-        fragments += ([opening if cell else "</td><td>" for cell in column] if is_sparse else opening, column)
+        if attributes and opening.startswith("</td>") and not all(column):
+            fragments.append([opening if cell else "</td><td>" for cell in column])
+        else:
+            fragments.append(opening)
+        fragments.append(column)
     return _interleave((*fragments, "</td></tr>\n"), len(table))
 
 
@@ -342,10 +345,14 @@ def places_of(field: Field, values: Sequence[Any] = ()) -> int | None:
     """Return how many decimals a number column shows, or None for as many as were written."""
     if field.type == "integer":
         return 0
-    if field.step is not None:
-        finer = (value for value in values if value and value % field.step) if field.may_be_finer else ()
-        return max(map(_places_in, (str(field.step), *(str(value.normalize()) for value in finer))))
-    return None
+    if field.step is None:
+        return None
+    places = _places_in(str(field.step))
+    if field.may_be_finer:
+        for value in values:
+            if value and value % field.step:
+                places = max(places, _places_in(str(value.normalize())))
+    return places
 
 
 @lru_cache(maxsize=256)

@@ -1,4 +1,4 @@
-"""The words that stand for each other in any sentence, as search has them."""
+"""The synonyms that search treats as equal in any sentence."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ def synonym_lines() -> list[str]:
 
 @cache
 def _names() -> tuple[dict[str, list[str]], re.Pattern[str]]:
-    """Return by word its line, without marked lines and single characters, and what finds the words."""
+    """Return each word's line of synonyms, and a pattern for the words. Marked lines are left out."""
     lines = (
         [word for word in line.split() if len(word) > 1] for line in synonym_lines() if line[0].isalpha()
     )
@@ -26,6 +26,6 @@ def _names() -> tuple[dict[str, list[str]], re.Pattern[str]]:
 
 
 def in_plain_words(text: str) -> str:
-    """Return ``text`` with the first word of each line for its others: 书记 for 村支书."""
+    """Return ``text`` with each synonym replaced by the first word of its line: 书记 for 村支书."""
     names, pattern = _names()
     return pattern.sub(lambda match: names[match[0]][0], text)

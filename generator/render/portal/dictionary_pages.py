@@ -139,8 +139,8 @@ def _item_page(config: CountyConfig, item: DisclosureItem, renderer: Renderer) -
         "description": translate_term(item.description),
         "facts": [
             (_("How often it is published"), translate_message(CADENCE_TITLES[item.cadence])),
-            (_("Who publishes it"), _(", ").join(publishers)),
-            (_("Related governance practice"), _(", ").join(practices) or pgettext("short", "None")),
+            (_("Who publishes it"), join_list(publishers)),
+            (_("Related governance practice"), join_list(practices) or pgettext("short", "None")),
             *_disclosures(config, item),
             *privacy_lines(item),
         ],

@@ -63,7 +63,7 @@ def codes_page(config: CountyConfig, renderer: Renderer, section: str, used: Con
                 "number": str(disclosure.number or ""),
                 "title": translate_term(disclosure.title),
                 "items": item_links,
-                "categories": _(", ").join(map(translate_term, disclosure.categories)),
+                "categories": join_list(map(translate_term, disclosure.categories)),
             }
             rows.append(row)
         groups.append((heading, rows))

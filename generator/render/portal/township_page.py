@@ -86,7 +86,7 @@ class VillageCard(NamedTuple):
     @property
     def label(self) -> str:
         """Return the text that precedes the balance in a picture, a copied text and speech."""
-        qualifiers = _("; ").join(
+        qualifiers = join_statements(
             note.rstrip("。.") for note in (self.scope, self.until, *self.cautions) if note
         )
         name = with_qualifier(self.name, qualifiers)
@@ -224,7 +224,7 @@ def township_pages(
 def _corrected_line(village: VillageSummary) -> ListLink:
     """Return a village's newest corrections as its feed has them, which leaves out lists of persons."""
     newest = [news for news in village.details.news if not news.is_repeat][:_MOST_NAMED]
-    note = _("; ").join(map(_corrected_text, newest))
+    note = join_statements(map(_corrected_text, newest))
     if note and village.details.corrected > len(newest):
         note = _("{names} and others").format(names=note)
     return ListLink(place_name(village), note or _("Corrections log"), None, f"{village.slug}/corrections/")
@@ -253,7 +253,7 @@ def _late_line(village: VillageSummary) -> ListLink:
     records = sorted(
         village.details.late, key=lambda late_record: (not late_record.posted, late_record.due), reverse=True
     )
-    note = _("; ").join(map(_late_text, records[:_MOST_NAMED]))
+    note = join_statements(map(_late_text, records[:_MOST_NAMED]))
     note = _("{names} and others").format(names=note) if len(records) > _MOST_NAMED else note
     return ListLink(
         place_name(village), note, None, f"{village.slug}/{'' if records[0].posted else 'calendar/'}"
@@ -289,7 +289,7 @@ def unpublished_items(village: VillageSummary) -> list[str]:
 
 def _unpublished_line(village: VillageSummary) -> ListLink:
     items = unpublished_items(village)
-    names = _(", ").join(items[:_MOST_NAMED])
+    names = join_list(items[:_MOST_NAMED])
     names = _("{names} and others").format(names=names) if items[_MOST_NAMED:] else names
     note = _("Not yet published: {names}").format(names=names)
     return ListLink(place_name(village), note, None, f"{village.slug}/calendar/")

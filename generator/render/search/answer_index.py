@@ -70,7 +70,7 @@ from generator.render.village.year.payment_pages import GUESTS
 
 _GUIDE = "guide/"
 _MOST_CORRECTIONS = 3
-# The answers of a ledger whose sentence says no more than their figure.
+# The answers of a ledger whose sentence only repeats their figure.
 _ONE_SUM = ("balance", "income", "spending")
 _CATEGORY_SIDES = {"income_of": "income", "spending_on": "expense"}
 # An entry's keys, in the order that packs best.
@@ -115,12 +115,10 @@ def _telephones(village_data: VillageData) -> Iterator[dict[str, object]]:
     for number, (title, phone, hours) in enumerate(lines):
         names = (title,) if number else (title, *ANY_OFFICE)
         ways = (*ASKED_OF_PHONES, *(ASKED_OF_HOURS if hours else ()))
+        phrasings = [name + way for name in names for way in ways]
         yield {
             "url": whom_to_ask_url(village_data).removeprefix(village_data.url),
-            "asked": (
-                _("Phone number for {office}").format(office=title),
-                *(name + way for name in names for way in ways),
-            ),
+            "asked": (_("Phone number for {office}").format(office=title), *phrasings),
             "figure": (phone,),
             "sentence": qualified(_("Telephone {phone}").format(phone=phone), [hours] if hours else []),
             "brief": hours or 1,
@@ -130,7 +128,7 @@ def _telephones(village_data: VillageData) -> Iterator[dict[str, object]]:
 
 
 def _corrections(village_data: VillageData) -> Iterator[dict[str, object]]:
-    """Yield the entry on what was corrected; its lines are of no list of persons."""
+    """Yield the entry on what was corrected. Its lines leave out lists of persons."""
     history = village_data.corrections
     if history.is_known:
         count = count_mistakes(history.entries)
@@ -139,14 +137,15 @@ def _corrections(village_data: VillageData) -> Iterator[dict[str, object]]:
             "Yes. There have been {count} corrections so far.",
             count,
         ).format(count=count)
+        remarks = []
+        if history.is_shallow:
+            remarks.append(_("Only recent version history is available, so earlier changes cannot be shown"))
         yield {
             "url": CORRECTIONS,
             "asked": (_("Has anything been corrected?"), *ASKED_OF_CORRECTIONS),
             "sentence": sentence if count else as_sentence(_("No corrections so far")),
             "lines": list(islice(_correction_lines(village_data), _MOST_CORRECTIONS)),
-            "remarks": [_("Only recent version history is available, so earlier changes cannot be shown")]
-            if history.is_shallow
-            else [],
+            "remarks": remarks,
             "button": _("Corrections log"),
         }
 
@@ -271,7 +270,9 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
         figures = (rounded_amount(answer.value, answer.unit).strip(), exact_figure(answer.value, answer.unit))
         entry["figure"] = (*figures, answer.span)
         brief = "" if item.is_ledger and rule_name.endswith(_ONE_SUM) else answer.brief
+        # The script gets the short form, True if the figure says it all, or nothing for the whole sentence.
         entry["brief"] = brief not in (None, answer.sentence) and (brief or True)
+    # Empty values are left out and True is written as 1, to keep the file small.
     return {key: 1 if value is True else value for key in _KEYS if (value := entry.get(key))}
 
 
@@ -310,18 +311,14 @@ def _kind_url(village_data: VillageData, answer: Answer) -> str:
 
 def _later_lines(village_data: VillageData) -> dict[str, list[tuple[str, str, str, str]]]:
     """Return by a record's address the documents that have changed it, as lines."""
-    return {
-        village_data.resource_url(resource): [
-            (
-                resource_title(resource),
-                "",
-                day(resource.period.start),
-                village_data.resource_url(resource).removeprefix(village_data.url),
-            )
-            for resource in changes_of(village_data, resource)
-        ]
-        for resource in village_data.checked_village.package.resources
-    }
+    lines = {}
+    for resource in village_data.checked_village.package.resources:
+        changes = []
+        for document in changes_of(village_data, resource):
+            url = village_data.resource_url(document).removeprefix(village_data.url)
+            changes.append((resource_title(document), "", day(document.period.start), url))
+        lines[village_data.resource_url(resource)] = changes
+    return lines
 
 
 def _rule_name(answer: Answer) -> str:
@@ -346,7 +343,7 @@ def _time_of(item: DisclosureItem, name: str) -> tuple[bool, bool]:
 
 
 def _is_stock(item: DisclosureItem, name: str) -> bool:
-    """Return whether the answer ``name`` tells how things stood at the end of its time."""
+    """Return whether the answer ``name`` reports a state, such as a balance, at the end of its time."""
     if item.is_ledger and name in LEDGER_ANSWERS:
         return name.endswith("balance")
     return any(rule.name == name and rule.time == TIMES[1] for rule in item.answers)

@@ -31,7 +31,7 @@ from generator.render.village_summaries import VillageSummary
 # Takes a village's slug and returns its list of page titles (``titles_file``), or None.
 TitlesOf: TypeAlias = Callable[[str], Mapping[str, Any] | None]
 VILLAGES = "villages.json"
-# By these names a village's own search knows a question about another village.
+# A village's own search uses these names to recognise a question about another village.
 NEIGHBOURS = "neighbours.json"
 
 

@@ -60,14 +60,8 @@ _BY_ROLE = {
 
 def figures_given(item: DisclosureItem, answer: Answer, rule_name: str) -> dict[FigureKind, Place]:
     """Return the place of each kind of figure in ``answer``; nothing if it has none of a known kind."""
-    rule = next(
-        (
-            answer_rule
-            for answer_rule in item.answers
-            if answer_rule.name == rule_name and answer_rule.sentences
-        ),
-        None,
-    )
+    declared = (rule for rule in item.answers if rule.name == rule_name and rule.sentences)
+    rule = next(declared, None)
     if rule is not None:
         places: dict[FigureKind, Place] = {}
         for kind, place in _declared_figures(item, answer, rule):

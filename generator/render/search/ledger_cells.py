@@ -1,4 +1,4 @@
-"""Tells the search page how to add up a year's ledger rows as they stand in the index."""
+"""Tells the search page how to add up a year's ledger rows in the index."""
 
 from __future__ import annotations
 
@@ -56,12 +56,14 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
         for entry in entries:
             sums[not entry.is_income] += factor * entry.amount
         skipped = set(range(len(resource.table))).difference(entry.row.index for entry in entries)
+        refunds = {str(entry.row.index): cited[entry.row] for entry in entries if entry.row in cited}
+        unearned = [entry.row.index for entry in entries if entry.is_income and _is_given(entry)]
         page: list[object] = [
             village_data.resource_url(resource).removeprefix(village_data.url),
             roles.index("entity") if "entity" in roles else -1,
             sorted(skipped),
-            {str(entry.row.index): cited[entry.row] for entry in entries if entry.row in cited},
-            [entry.row.index for entry in entries if entry.is_income and _is_given(entry)],
+            refunds,
+            unearned,
         ]
         own_owners = resource.table.texts.get(resource.table.schema.name_of("entity") or "", ())
         if is_english_throughout(village_data.config.settings.language):
@@ -69,12 +71,14 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
         else:
             owners.update(own_owners)
         pages.append(page)
+    # The digits are grouped, because the privacy gate would take a very large sum for an account number.
+    fen = [f"{int(_FEN * amount):,}" for amount in sums]
+    month_names = [month_name(month) for month in range(1, 13)] if current_language() else []
     return {
         "pages": pages,
-        # In groups, or the privacy gate would take a very large sum for an account number.
-        "fen": [f"{int(_FEN * amount):,}" for amount in sums],
+        "fen": fen,
         "remarks": kept_remarks(remarks_on(village_data, counted, is_year=True)),
-        "monthNames": [month_name(month) for month in range(1, 13)] if current_language() else [],
+        "monthNames": month_names,
         "owners": {name: book_name(name) for name in sorted(owners) if book_name(name) != name},
         "words": _total_words(money),
     }
@@ -91,7 +95,7 @@ def _entry_count(number: int) -> str:
 
 
 def _total_words(money: MoneySums) -> dict[str, str]:
-    """Return the messages with which the script tells a total of ledger rows."""
+    """Return the messages with which the script reports a total of ledger rows."""
     return {
         "totalAsked": _("What is the total {side} for entries that mention {words}?"),
         "total": _(

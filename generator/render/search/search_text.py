@@ -255,7 +255,7 @@ def _cells(
         else:
             words = {text: wording.term(text) for text in set(texts)}
         return [words[text] for text in texts]
-    # A zero is nothing to look for, unless it is what is left.
+    # Zeros are not indexed, except for a closing balance.
     is_closing = field.role in _CLOSING_ROLES or field.name in _CLOSING_HEADINGS
     heading = wording.term(_NEUTRAL.get(field.role, field.name) if is_neutral else field.name)
     if wording is TRANSLATED and is_implied_by_label(field.unit):
@@ -277,7 +277,9 @@ def _figures(field: Field, table: Table, wording: IndexWording) -> list[str]:
     if table.schema.name_of("measure") and (not field.unit or field.role == "standard"):
         return list(map(unescape, figure_cells(table, field)))
     numbers = format_column(field, table.column(field.name), table.texts[field.name])
-    return [number and wording.figure(number, field.unit) for number in numbers] if field.unit else numbers
+    if not field.unit:
+        return numbers
+    return [number and wording.figure(number, field.unit) for number in numbers]
 
 
 def _needs_heading(field: Field) -> bool:

@@ -38,8 +38,8 @@ def township_answers_file(
 ) -> File:
     """Return the two answers, from the lines of the township's page; addresses are below a village's home.
 
-    The ``unpublished`` lack periods that have no deadline: they are not late, and not in the clear.
-    ``doubts`` are by slug a village's name and why it may be late; the ``unbuilt`` may have corrections too.
+    The ``unpublished`` lack periods that have no deadline, so they are neither late nor up to date.
+    ``doubts`` has, by slug, a village's name and why it may be late. The ``unbuilt`` may have corrections.
     Unless ``are_dates_known``, a record that is online may have been late.
     """
     remarks = {slug: _(": ").join(doubt) for slug, doubt in doubts.items()}
@@ -49,53 +49,42 @@ def township_answers_file(
         none_late = _("Nothing is overdue or late.")
     else:
         none_late = _("Nothing is overdue.")
-    behind = (
-        _naming(
-            _("In {township}, these villages have had overdue or late records: {names}."), township, late
-        ),
-        _naming(
-            _("In {township}, these villages have records still to be published: {names}."),
-            township,
-            unpublished,
+    late_sentence = _naming(
+        _("In {township}, these villages have had overdue or late records: {names}."), township, late
+    )
+    unpublished_sentence = _naming(
+        _("In {township}, these villages have records still to be published: {names}."), township, unpublished
+    )
+    late_phrasings = [who + what for who in _WHICH for what in _LATE]
+    late_entry = _entry(
+        township,
+        (*late, *unpublished),
+        (_("Which villages in {township} did not publish on time?"), *late_phrasings),
+        join_sentences(late_sentence, unpublished_sentence) or none_late,
+        *remarks.values(),
+        _(
+            "A record counts as late only if it has a binding deadline and the posting date "
+            "that the village registered is after that deadline. Records without a deadline are removed "
+            "from this list once they are published. Villages are not ranked."
         ),
     )
-    url = township_figures_url(township.folder)
-    entries = (
-        _entry(
-            township,
-            (*late, *unpublished),
-            (
-                _("Which villages in {township} did not publish on time?"),
-                *(who + what for who in _WHICH for what in _LATE),
-            ),
-            join_sentences(*behind) or none_late,
-            *remarks.values(),
-            _(
-                "A record counts as late only if it has a binding deadline and the posting date "
-                "that the village registered is after that deadline. Records without a deadline are removed "
-                "from this list once they are published. Villages are not ranked."
-            ),
-        ),
-        _entry(
-            township,
-            corrected,
-            (
-                _("Which figures did the villages of {township} correct?"),
-                *(who + what for who in _WHICH for what in _CORRECTED),
-            ),
-            _naming(
-                _("In {township}, these villages show corrections on their pages: {names}."),
-                township,
-                corrected,
-            )
-            or _("No corrections so far"),
-            *(remarks[slug] for slug in unbuilt),
-        ),
+    corrected_sentence = _naming(
+        _("In {township}, these villages show corrections on their pages: {names}."), township, corrected
+    )
+    corrected_phrasings = [who + what for who in _WHICH for what in _CORRECTED]
+    corrected_entry = _entry(
+        township,
+        corrected,
+        (_("Which figures did the villages of {township} correct?"), *corrected_phrasings),
+        corrected_sentence or _("No corrections so far"),
+        *(remarks[slug] for slug in unbuilt),
     )
     if is_english_page():
-        entries[0]["english"] = _LATE_IN_ENGLISH
-        entries[1]["english"] = ("Which villages made corrections?",)
-    return File(f"{search_url(url)}{ANSWERS}", compact(in_readers_words(list(entries), county_language)))
+        late_entry["english"] = _LATE_IN_ENGLISH
+        corrected_entry["english"] = ("Which villages made corrections?",)
+    entries = in_readers_words([late_entry, corrected_entry], county_language)
+    url = township_figures_url(township.folder)
+    return File(f"{search_url(url)}{ANSWERS}", compact(entries))
 
 
 def _naming(wording: str, township: Township, villages: Sequence[ListLink]) -> str:
@@ -107,7 +96,7 @@ def _naming(wording: str, township: Township, villages: Sequence[ListLink]) -> s
 def _entry(
     township: Township, villages: Sequence[ListLink], asked: Sequence[str], sentence: str, *remarks: str
 ) -> dict[str, object]:
-    """Return an entry of the answers' file; of many villages none is singled out by a line."""
+    """Return an entry of the file of answers. If there are many villages, none gets a line."""
     is_short = len(villages) <= _MOST_LINES
     return {
         "url": f"../{township_figures_url(township.folder)}#{PUNCTUALITY}",

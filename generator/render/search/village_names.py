@@ -53,7 +53,8 @@ def names_parts(townships: Sequence[Township], summaries: Sequence[VillageSummar
     parts = []
     for letter, group in groupby(by_name, key=lambda summary: letter_of(summary.name)):
         pages = list(parts_of(((summary, 1) for summary in group), MOST))
-        base = f"{search_url('')}{_folder(letter)}/"
+        folder = letter.lower() if letter.isalpha() else _OTHER
+        base = f"{search_url('')}{folder}/"
         for number, villages in enumerate(pages, start=1):
             title = letter if len(pages) == 1 else f"{letter} {number}"
             lines = tuple(
@@ -67,14 +68,11 @@ def names_parts(townships: Sequence[Township], summaries: Sequence[VillageSummar
 def names_pages(parts: Sequence[NamesPart], renderer: Renderer) -> Iterator[Page]:
     """Yield a page for each of ``parts``, with links to the previous and the next."""
     for position, name_list in enumerate(parts):
-        neighbours = (
-            [(pgettext("list of villages", "Previous page"), parts[position - 1])] if position else []
-        )
-        neighbours += (
-            [(pgettext("list of villages", "Next page"), parts[position + 1])]
-            if position + 1 < len(parts)
-            else []
-        )
+        neighbours = []
+        if position > 0:
+            neighbours.append((pgettext("list of villages", "Previous page"), parts[position - 1]))
+        if position + 1 < len(parts):
+            neighbours.append((pgettext("list of villages", "Next page"), parts[position + 1]))
         links = tuple(ListLink(word, other.title, None, other.url) for word, other in neighbours)
         title = _("Villages and offices: {letter}").format(letter=name_list.title)
         content = renderer.content(
@@ -131,14 +129,9 @@ def common_characters(summaries: Sequence[VillageSummary]) -> list[str]:
 def _letters(name: str, common: frozenset[str]) -> set[str]:
     """Return the letters under which a name is filed: those of all readings of its uncommon characters."""
     distinctive = [character for character in name if character not in common and not character.isspace()]
-    return {_letter(reading) for character in distinctive for reading in spelling(character).split("/")} or {
-        _OTHER
-    }
+    letters = {_letter(reading) for character in distinctive for reading in spelling(character).split("/")}
+    return letters or {_OTHER}
 
 
 def _letter(reading: str) -> str:
     return reading[0] if "a" <= reading[0] <= "z" else _OTHER
-
-
-def _folder(letter: str) -> str:
-    return letter.lower() if letter.isalpha() else _OTHER

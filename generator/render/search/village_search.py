@@ -40,7 +40,7 @@ from generator.render.village.period.statute_view import articles_for_search
 from generator.render.village.year.comparison_url import comparison_url
 from generator.subjects.rules.edition import RULES
 
-# Bytes of one file before it is compressed: with the answers and the shared words, below 100 kB on the wire.
+# The size of one file before compression. With the answers and shared words, it stays below 100 kB gzipped.
 LIMIT = 104_000
 _ENTRY_OVERHEAD = 100  # bytes that a page's entry takes beside its lines
 _BATCH_LINES = 400  # lines that are kept together
@@ -177,7 +177,7 @@ def _offices(village_data: VillageData) -> list[str]:
 
 
 def township_path(village_data: VillageData) -> str:
-    """Return the way from a village's home to its township's page on all villages; "" if there is none."""
+    """Return the relative path from a village's home to its township's page of villages; "" if none."""
     url = punctuality_url(village_data.village).partition("#")[0]
     return url and f"../{url}"
 
@@ -205,9 +205,10 @@ def _row_numbers(village_data: VillageData) -> Iterator[tuple[str, list[int]]]:
         table = village_data.tables.get(resource.path)
         if table is not None and not resource.item.is_document and not lists_persons(table.schema):
             keys = row_keys(table, table.schema)
-            if "".join(keys).isdecimal() and (numbers := list(map(int, keys))) != list(
-                range(1, len(keys) + 1)
-            ):
+            if not "".join(keys).isdecimal():
+                continue
+            numbers = list(map(int, keys))
+            if numbers != list(range(1, len(keys) + 1)):
                 yield _relative_url(village_data, village_data.resource_url(resource)), numbers
 
 
@@ -237,12 +238,11 @@ def translated_file(village_data: VillageData, digests: Mapping[str, str], pages
         [*entry, captions.pop(f"{village_data.url}{entry[0]}", ("", ""))[1]]
         for entry in _title_entries(village_data, digests)
     ]
-    return _titles(
-        village_data,
-        titled
-        + [[_relative_url(village_data, url), title, "", "", note] for url, (title, note) in captions.items()]
-        + [[path, title, "", "", note] for path, title, note in _comparisons(village_data)],
-    )
+    for url, (title, note) in captions.items():
+        titled.append([_relative_url(village_data, url), title, "", "", note])
+    for path, title, note in _comparisons(village_data):
+        titled.append([path, title, "", "", note])
+    return _titles(village_data, titled)
 
 
 def _titles(village_data: VillageData, pages: list[list[str]]) -> File:
@@ -263,11 +263,8 @@ def _title_entries(village_data: VillageData, digests: Mapping[str, str]) -> lis
 
 def _searchable_pages(village_data: VillageData, pages: Sequence[Page]) -> list[Page]:
     """Return the pages of a village that may be found, in their order."""
-    private = {
-        village_data.resource_url(r)
-        for r in village_data.checked_village.package.resources
-        if r.item.is_private
-    }
+    resources = village_data.checked_village.package.resources
+    private = {village_data.resource_url(resource) for resource in resources if resource.item.is_private}
     excluded = {*private, search_url(village_data.url)}
     if not has_rates(village_data):
         excluded.add(entitlement_entry(village_data).url)
@@ -348,7 +345,7 @@ def _rows(
 def _chunks(page_entries: Iterable[_Entry], rows: Iterable[tuple[str, Group]]) -> Iterator[list[_Entry]]:
     """Yield entries in chunks below the size limit; a long page continues in the next chunk."""
     chunk = list(page_entries)
-    entry_by_url = {url: entry for entry in chunk for url in entry[:1]}
+    entry_by_url = {entry[0]: entry for entry in chunk}
     size = sum(_ENTRY_OVERHEAD + _size(group) for entry in chunk for group in entry[3])
     for url, (kind, first, lines) in rows:
         for start, batch in _batches(lines):

@@ -40,7 +40,7 @@ def word_answers(village_data: VillageData) -> Iterator[Answer]:
 
 
 def _homesteads(village_data: VillageData) -> Iterator[Answer]:
-    """Yield how many rows the year's lists have, and the way to the newest, while that may be shown."""
+    """Yield the number of rows in the year's lists, with a link to the newest, while that may be shown."""
     lists = [
         resource
         for resource in village_data.items.get(_HOMESTEADS, ())
@@ -70,13 +70,12 @@ def _homesteads(village_data: VillageData) -> Iterator[Answer]:
     days = join_list(
         dict.fromkeys(month_day(resource.period.end) for resource in shown if resource.path not in tables)
     )
-    yield Answer(
+    question = _("How many homesteads were approved in {year}, and for whom?").format(year=year)
+    phrasings = [f"{year}年{words}" for words in _ASKED_OF_HOMESTEADS]
+    answer = Answer(
         item=_HOMESTEADS,
         name=EVENTS,
-        asked=(
-            _("How many homesteads were approved in {year}, and for whom?").format(year=year),
-            *(f"{year}年{words}" for words in _ASKED_OF_HOMESTEADS),
-        ),
+        asked=(question, *phrasings),
         sentence=sentence.format(
             year=year,
             lists=len(shown),
@@ -92,7 +91,8 @@ def _homesteads(village_data: VillageData) -> Iterator[Answer]:
         source=source_of(village_data, newest),
         url=village_data.resource_url(newest),
         details=(hidden.format(days=days),) if days else (),
-    ).noting(awaiting_remark([resource.title]) for resource in only_held_back(events))
+    )
+    yield answer.noting(awaiting_remark([resource.title]) for resource in only_held_back(events))
 
 
 def _hospitality(village_data: VillageData) -> Iterator[Answer]:

@@ -65,7 +65,7 @@ def figure_rows(text: str) -> Markup:
         row = Markup('<span class="head">{}<i hidden>：</i><b>{}</b><i hidden>。</i></span>')
         return row.format(*labelled.groups())
     rows = _ROW.findall(text)
-    # A time before a comma holds for the later clauses too, which as rows would lose it.
+    # A time before a comma applies to the later clauses too, which would lose it as separate rows.
     if _ROW.sub("", text) or any("，" in cells[0] for cells in rows[:-1]):
         return no_break(text)
     row = Markup('<span class="head">{}<b>{}</b><i hidden>{}</i></span>')

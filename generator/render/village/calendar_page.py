@@ -82,7 +82,7 @@ def calendar_url(village_data: VillageData) -> str:
 def calendar_view(village_data: VillageData) -> CalendarView:
     """Return the calendar of one village, as of the date on which it was checked."""
     obligations = village_data.checked_village.obligations
-    items_with_pages = _shown_item_names(village_data)
+    items_with_pages = {item.name for item in village_data.shown_items()}
     ended = (
         line._replace(chip=None, day=obligation.due.day)
         for obligation, line in open_disclosures(village_data)
@@ -107,10 +107,6 @@ def calendar_view(village_data: VillageData) -> CalendarView:
         nil=tuple(nil),
         file=f"{village_data.url}calendar.ics",
     )
-
-
-def _shown_item_names(village_data: VillageData) -> frozenset[str]:
-    return frozenset(item.name for item in village_data.shown_items())
 
 
 def _upcoming_periods(village_data: VillageData) -> tuple[UpcomingPeriod, ...]:

@@ -93,7 +93,7 @@ def category_rows(village_data: VillageData, item: DisclosureItem) -> Iterator[C
         rows[0] = rows[0]._replace(periods=periods)
     missing = next((duty for duty in obligations if duty.is_open and duty.resource is None), None)
     if missing is not None and missing is not listed[0]:
-        line = _missing_line(village_data, missing)
+        line = ListLink(missing.period.title, "", missing_badge(village_data, missing), "")
         if rows[0].title != item.shown_title and item.schemes:
             # The item owes a list for the period, but no particular scheme does.
             url = village_data.item_url(item.name)
@@ -118,10 +118,6 @@ def _current_editions(village_data: VillageData, obligations: list[Obligation]) 
     for resource in (obligation.resource for obligation in obligations if obligation.resource):
         shown = [resource] if resource.is_held_back else current_versions(village_data, resource)
         yield from (village_data.obligations[resource.path] for resource in shown)
-
-
-def _missing_line(village_data: VillageData, obligation: Obligation) -> ListLink:
-    return ListLink(obligation.period.title, "", missing_badge(village_data, obligation), "")
 
 
 def _row(

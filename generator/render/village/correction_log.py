@@ -28,7 +28,6 @@ from generator.render.parts.place_names import place_name
 from generator.render.renderer import Renderer
 from generator.render.village.compared_values import balance_value, meaning_values
 from generator.render.village.correction_pages import (
-    Attribution,
     CorrectionView,
     correction_view,
     corrections_url,
@@ -104,7 +103,7 @@ def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[
         ],
         days=[
             (attribution, list(attributed_cards))
-            for attribution, attributed_cards in groupby(cards, _attribution)
+            for attribution, attributed_cards in groupby(cards, lambda card: card.view.attribution)
         ],
         is_shallow=village_data.corrections.is_shallow,
         feed=feed_url(url),
@@ -124,10 +123,6 @@ def _listed_view(village_data: VillageData, correction: Correction) -> Correctio
 
 def _anchor(topic: Topic) -> str:
     return f"about-{topic}"
-
-
-def _attribution(card: CorrectionCard) -> Attribution:
-    return card.view.attribution
 
 
 def _card(correction: Correction, view: CorrectionView, offices: frozenset[str]) -> CorrectionCard:

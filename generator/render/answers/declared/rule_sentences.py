@@ -166,7 +166,7 @@ class RuleSentences:
         lead = rows.schema.name_of("lead")
         for name, count in rows.unsure:
             pairs = zip(table.cells(lead or name), table.cells(name), strict=True)
-            labels = [_("“{label}”").format(label=label) for label, cell in pairs if label and cell is None]
+            labels = [in_quotes(label) for label, cell in pairs if label and cell is None]
             if self._resource.item.things is not None and len(labels) == count <= _MOST_NAMED:
                 yield _("“{column}” is blank for {rows}.").format(
                     rows=join_list(labels), column=translate_term(name)

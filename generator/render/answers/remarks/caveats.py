@@ -109,7 +109,8 @@ def list_doubts(resource: Resource) -> list[Doubt]:
 
 
 def _with_periods(remark: str, periods: set[Period]) -> str:
-    text = with_label(_named(periods), remark)
+    when = min(periods).title if len(periods) == 1 else months_text(months_of(periods))
+    text = with_label(when, remark)
     return Doubt(text) if isinstance(remark, Doubt) else text
 
 
@@ -198,10 +199,6 @@ def _has_unnamed_owner(resource: Resource) -> bool:
         for field in resource.table.schema.book_fields
         if field.role == "entity"
     )
-
-
-def _named(periods: set[Period]) -> str:
-    return min(periods).title if len(periods) == 1 else months_text(months_of(periods))
 
 
 def _caveats(village_data: VillageData, resources: Sequence[Resource]) -> Iterator[_Caveat]:

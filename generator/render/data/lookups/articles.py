@@ -23,19 +23,20 @@ class Passage(NamedTuple):
 
 
 class ShownArticle(NamedTuple):
-    """One article. ``label`` is its number as printed; ``cited`` adds the chapter if others share that.
-
-    ``opens`` are the headings that stand before it, ``former`` its numbers in the edition before.
-    """
+    """One article of village rules."""
 
     number: int
     anchor: str
+    # The article's number as printed.
     label: str
+    # The label, with the chapter if other articles have the same label.
     cited: str
     title: str
     texts: tuple[str, ...]
+    # The headings that precede the article.
     opens: tuple[str, ...]
     chapter: str
+    # The article's numbers in the previous edition.
     former: str
     # What the page shows here. ``texts`` is the article as plain text, for search, quotations and posters.
     lines: tuple[ArticleLine, ...]
@@ -97,13 +98,14 @@ def _with_whole_tables(articles: list[ShownArticle]) -> list[ShownArticle]:
 
 def _shown(article: Article, cited: str) -> ShownArticle:
     label = article.label
+    texts = tuple(row_text(cell_texts(line)) if is_row(line) else line.text for line in article.lines)
     return ShownArticle(
         number=article.number,
         anchor=f"a{article.position}",
         label=label,
         cited=cited,
         title="" if article.title == label else article.title,
-        texts=tuple(row_text(cell_texts(line)) if is_row(line) else line.text for line in article.lines),
+        texts=texts,
         opens=article.opens,
         chapter="\n".join(article.chapter),
         former=article.former,

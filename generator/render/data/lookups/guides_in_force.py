@@ -30,7 +30,7 @@ class GuideInForce(NamedTuple):
 
 
 def guides_in_force(config: CountyConfig, kind: str, day: date) -> tuple[GuideInForce, ...]:
-    """Return the guides for a village of ``kind``; one without an article in force says nothing."""
+    """Return the guides for a village of ``kind``, except those that have no article in force."""
     return tuple(
         GuideInForce(item, guide, articles)
         for item, guide in _guides(config)
@@ -41,8 +41,12 @@ def guides_in_force(config: CountyConfig, kind: str, day: date) -> tuple[GuideIn
 def next_change_of_guides(config: CountyConfig, kind: str, day: date) -> date:
     """Return the first day after ``day`` on which a guide's article begins or has ended; else date.max."""
     articles = [config.law.articles[key] for _item, guide in _guides(config) for key in guide.articles[kind]]
-    ends = [a.valid_to + timedelta(days=1) for a in articles if a.valid_to and a.valid_to < date.max]
-    return min((d for d in (*(a.valid_from for a in articles), *ends) if d > day), default=date.max)
+    changes = []
+    for article in articles:
+        changes.append(article.valid_from)
+        if article.valid_to and article.valid_to < date.max:
+            changes.append(article.valid_to + timedelta(days=1))
+    return min((change for change in changes if change > day), default=date.max)
 
 
 def _guides(config: CountyConfig) -> Iterator[tuple[str, Guide]]:

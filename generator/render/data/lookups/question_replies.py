@@ -31,11 +31,13 @@ class Reply(NamedTuple):
 def replies_in(resources: Iterable[Resource], tables: Mapping[str, Table]) -> dict[str, tuple[Reply, ...]]:
     """Return the answers in a village's public ``tables`` by the path of the resource that they are about."""
     resources = list(resources)
-    question_resources = [r for r in resources if r.path in tables and tables[r.path].schema.name_of(ASKED)]
-    answers = [pair for r in question_resources for pair in _replies(r, tables[r.path])]
+    answers: list[tuple[str, Reply]] = []
+    for resource in resources:
+        if resource.path in tables and tables[resource.path].schema.name_of(ASKED):
+            answers += _replies(resource, tables[resource.path])
     if not answers:
         return {}
-    by_reference = {reference_of(r).lower(): r.path for r in resources}
+    by_reference = {reference_of(resource).lower(): resource.path for resource in resources}
     replies: dict[str, tuple[Reply, ...]] = {}
     for reference, reply in answers:
         path, row = _resolve_reference(reference.lower(), by_reference)
@@ -65,8 +67,9 @@ def _replies(resource: Resource, table: Table) -> Iterator[tuple[str, Reply]]:
     keys = row_references(table)
     for key, record in zip(keys, table.records(), strict=True):
         if record[reference_column] and record[date_column]:
-            cells = (str(record[name] or "") if name else "" for name in (answer, stage))
-            words = [next(filter(None, cells), ""), day(record[date_column])]
+            # The stage stands in for an answer that is blank.
+            cells = (record[name] for name in (answer, stage) if name)
+            words = [str(next(filter(None, cells), "")), day(record[date_column])]
             title = str(record[title_column] or "") if title_column else ""
             note = join_clauses(filter(None, words))
             yield str(record[reference_column]), Reply("", title, note, resource, row_anchor(key))

@@ -48,7 +48,7 @@ class ThingMention:
     def goes_on_in(self, later: ThingMention) -> bool:
         """Return whether a row of a later table is about the same thing."""
         return is_same_thing(
-            *(Row(mention.resource, mention.table, mention.index) for mention in (self, later))
+            Row(self.resource, self.table, self.index), Row(later.resource, later.table, later.index)
         )
 
     def whole_column(self, rule: ThingRule) -> str:
@@ -112,8 +112,12 @@ class Things:
     def __init__(self, resources: Iterable[Resource], tables: Mapping[str, Table]) -> None:
         # A thing's payments are added up and compared with its price in yuan.
         public = [resource for resource in without_lists(resources) if not resource.item.schema.currency]
-        self._public_tables = [(r, tables[r.path]) for r in public if r.path in tables]
-        self._held_back = [r for r in public if r.is_held_back and r.item.things is not None]
+        self._public_tables = [
+            (resource, tables[resource.path]) for resource in public if resource.path in tables
+        ]
+        self._held_back = [
+            resource for resource in public if resource.is_held_back and resource.item.things is not None
+        ]
 
     @cached_property
     def _by_key(self) -> Mapping[ThingId, Mapping[ThingId, Sequence[ThingMention]]]:
@@ -139,7 +143,9 @@ class Things:
             for thing_id, name in names.items()
             if name and name in text and not are_apart(name, text)
         ]
-        return named[0] if len(named) == 1 else begun[-1] if begun else next(iter(things))
+        if len(named) == 1:
+            return named[0]
+        return begun[-1] if begun else next(iter(things))
 
     def in_year(self, key: ThingId, year: int) -> Thing | None:
         """Return the thing that an item's table of ``year`` lists under a key."""
@@ -155,7 +161,7 @@ class Things:
         if defining_rows:
             for resource, table in self._public_tables:
                 cited: dict[ThingId, list[ThingMention]] = {}
-                # What a meeting decided on a thing takes the place of its minutes' mention.
+                # A meeting's decisions on a thing replace the mention in the head of its minutes.
                 for linked_table in (
                     table,
                     *(part for part in resource.parts.values() if part.schema.name_of("link")),
@@ -195,14 +201,13 @@ class Things:
         if entry is None or not thing.rule.now or entry.cell(thing.rule.now[0]) not in _OPEN:
             return None
         record, term = entry.resource, entry.resource.item.in_force
-        # What has run out may be let again, to anybody.
+        # An expired lease may be let again to anybody, so any later row of that name continues it.
         has_run_out = term is not None and (entry.cell(term.last) or date.max) < period.start
-        is_continued = any(
-            has_run_out or entry.goes_on_in(later)
-            for later in self._by_name.get((record.item.name, entry.text("lead")), ())
-            if record.period < later.resource.period and later.resource.period.start <= period.end
-        )
-        return None if is_continued else entry
+        for later in self._by_name.get((record.item.name, entry.text("lead")), ()):
+            is_between = record.period < later.resource.period and later.resource.period.start <= period.end
+            if is_between and (has_run_out or entry.goes_on_in(later)):
+                return None
+        return entry
 
     @cached_property
     def _by_name(self) -> Mapping[tuple[str, str], Sequence[ThingMention]]:
@@ -278,12 +283,14 @@ class Things:
                 continue
             for index, text in enumerate(texts):
                 for citation in written_citations(text, words):
-                    # The column overrules what the words cite of the same kind.
+                    # The column of links overrules a citation of the same kind in the text.
                     if all(ref.word != citation.word for ref in links.get(index, ())):
                         yield field.name, index, (self._item_by_word[citation.word], citation.key)
 
     def _is_key(self, item: str, column: str) -> bool:
-        rules = (r.item.things for r, _table in self._public_tables if r.item.name == item)
+        rules = (
+            resource.item.things for resource, _table in self._public_tables if resource.item.name == item
+        )
         return any(rule is not None and rule.key == column for rule in rules)
 
 

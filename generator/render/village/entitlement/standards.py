@@ -262,7 +262,7 @@ def _gone(rule: EntitlementRule, lead: str, old: _Record, now: Sequence[_Record]
         if youngest <= age <= oldest:
             return ""
     who = old.get(rule.who) or _("aged {number}").format(number=age)
-    return _("{name} ({unit})").format(name=name, unit=who)
+    return with_term(name, who)
 
 
 def source_link(village_data: VillageData, resource: Resource) -> ListLink:
@@ -279,11 +279,8 @@ def _wording(
     owner = ""
     if entity and records:
         owner = translate_term(records[0][entity] or "")
-    if own_name.startswith(owner):
-        owner = own_name
-    else:
-        owner = pgettext("clauses", ", ").join(filter(None, (owner, own_name)))
-    dividend = _("{what}, {period}").format(period=resource.period.title, what=name)
+    owner = own_name if own_name.startswith(owner) else join_clauses(filter(None, (owner, own_name)))
+    dividend = with_period(name, resource.period.title)
     number = _("Enter a number of 0 or more, such as 3 or 3.5.")
     area = translate_term(rule.area)
     return {
@@ -355,7 +352,7 @@ def _ages(rule: EntitlementRule, rows: Sequence[_Record]) -> str:
     for first, last in bands:
         wording = _("ages {first} and over") if last == _ANY_AGE else _("ages {first} to {last}")
         phrases.append(wording.format(first=first, last=last))
-    return _(", ").join(phrases)
+    return join_list(phrases)
 
 
 def _when_paid(rule: EntitlementRule, record: _Record) -> str:

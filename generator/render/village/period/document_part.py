@@ -127,7 +127,7 @@ def _stages(table: Table) -> Iterator[tuple[str, str, str]]:
     for record in table.records():
         notes = [format_cell(field, record[field.name]) for field in others if record[field.name] is not None]
         title = translate_term(str(record[stage or ""] or ""))
-        yield title, day(record[when]) if when else "", pgettext("clauses", ", ").join(notes)
+        yield title, day(record[when]) if when else "", join_clauses(notes)
 
 
 def _change_links(village_data: VillageData, resource: Resource) -> Iterator[ListLink]:

@@ -188,8 +188,8 @@ class _Fold:
             roles = dict.fromkeys(canonical_role(signer.partition("（")[0]) for signer in signers)
             shown = [role_text(role) for role in roles if role in known and without_any_name(role) == role]
             if shown:
-                phrases.append(text.format(role=_(", ").join(shown)))
-        return redact_text(pgettext("clauses", ", ").join(phrases), "", offices_of(self._village_data))
+                phrases.append(text.format(role=join_list(shown)))
+        return redact_text(join_clauses(phrases), "", offices_of(self._village_data))
 
 
 def _lines(*texts: str) -> Markup:

@@ -28,15 +28,11 @@ class SubsidyPart:
 def subsidy_part(village_data: VillageData, resource: Resource) -> SubsidyPart:
     """Return what a record says about subsidies; the part is empty for other records."""
     closed = village_data.closed.get(resource.path)
+    scheme = scheme_of(village_data, resource)
     return SubsidyPart(
         payments=payments_view(village_data, resource),
         closed_payments=closed_view(resource, closed) if closed else None,
-        scheme=_scheme_link(village_data, resource),
+        scheme=scheme_link(village_data, scheme) if scheme else None,
         calculator=period_calculator(village_data, resource),
         until=until_notice(village_data, resource),
     )
-
-
-def _scheme_link(village_data: VillageData, resource: Resource) -> ListLink | None:
-    scheme = scheme_of(village_data, resource)
-    return scheme_link(village_data, scheme) if scheme else None

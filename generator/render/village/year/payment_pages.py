@@ -117,7 +117,7 @@ class YearPayments:
             # The hits of the search for hospitality have no category, and are never added up.
             total = money_text(sum((self.payments[row].amount for row in kind_rows), ZERO)) if names else ""
             pages = tuple(dict.fromkeys(row // ROWS_PER_PAGE + 1 for row in kind_rows))
-            title = _(", ").join(names) or _("Entries that mention hospitality")
+            title = join_list(names) or _("Entries that mention hospitality")
             yield PaymentKind(anchor, title, len(kind_rows), total, pages)
 
     def kind_url(self, anchor: str) -> str:

@@ -70,9 +70,9 @@ def year_projects(village_data: VillageData, year: LedgerYear, listing: YearPaym
         counts.append(wording.format(state=state, count=count))
     unlisted = [thing for thing in things if thing.id not in listed]
     return YearProjects(
-        finding=pgettext("clauses", ", ").join(counts),
+        finding=join_clauses(counts),
         rows=rows,
-        source=_("The status and amount paid come from “{tables}”.").format(tables=_(", ").join(tables)),
+        source=_("The status and amount paid come from “{tables}”.").format(tables=join_list(tables)),
         questions=tuple(_left_open(village_data, unlisted, year.year)),
     )
 
