@@ -22,7 +22,6 @@ from generator.compare.changes.rows.manual_changes import MONEY_ROLES
 from generator.compare.corrections.register_aspects import nil_aspects, register_aspects
 from generator.compare.versions.public_versions import record_name
 from generator.core.config.logged_settings import (
-    SettingValues,
     setting_values,
     settings_digest,
     setup_digest,
@@ -86,7 +85,7 @@ class CountyAppearance(NamedTuple):
     # The paths of the schemas that the county has added to those, or changed.
     own_schemas: tuple[str, ...] = ()
     # A digest for each kind of file, so that a change can be named.
-    values: SettingValues = {}
+    values: Mapping[str, str] = {}
 
 
 class _TemplateEffect(NamedTuple):
