@@ -54,7 +54,6 @@ def test_of_queued_pushes_only_the_breaking_one_fails(county: Repo):
     assert brought(county, f"{'0' * 40}..HEAD", "--pushed") == [(JANUARY, "cell-type")]
 
 
-@pytest.mark.soak
 def test_an_old_error_that_moved_is_a_warning_and_a_second_of_its_kind_an_error(county: Repo):
     edit(county, JANUARY, "300", "三百多")
     edit(county, JANUARY, "2026-01-05", "2026-01-03,买纸,,20\n2026-01-05")
@@ -65,7 +64,6 @@ def test_an_old_error_that_moved_is_a_warning_and_a_second_of_its_kind_an_error(
     assert brought(county) == [(JANUARY, "cell-type")]
 
 
-@pytest.mark.soak
 def test_an_old_error_whose_message_names_a_moved_line_is_not_brought(county: Repo):
     county.write(JANUARY, "日期,摘要,收入,支出,结余\n2026-01-01,上月结转,,,1000\n2026-01-05,电费,,300,600\n")
     county.commit()
@@ -75,7 +73,6 @@ def test_an_old_error_whose_message_names_a_moved_line_is_not_brought(county: Re
     assert brought(county) == []
 
 
-@pytest.mark.soak
 def test_a_request_answers_for_a_file_that_main_got_meanwhile(county: Repo):
     request = edit(county, JANUARY, "300", "400")
     county.git("reset", "--hard", "HEAD~")

@@ -62,7 +62,6 @@ def test_init_without_answers_says_that_it_made_the_fictitious_county(tmp_path: 
     assert "the fictitious sample county was created" in in_english(tmp_path, "init", "county")
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("verb", ["check", "build"])
 def test_a_broken_main_template_is_reported_in_english(root: Path, verb: str):
     written(root, "site_config/theme/main.html", '{% extends "base.html" %}\n{% block announce %}Closed')

@@ -238,7 +238,6 @@ def test_an_english_reading_keeps_the_words_that_the_file_must_have(county: NewC
     assert "finance,category,塘口钱," in report
 
 
-@pytest.mark.soak
 def test_readings_load_neither_templates_nor_mkdocs():
     code = (
         "import sys; from generator.render.readings import main_figures, record_readings; "

@@ -57,7 +57,6 @@ def test_carrying_changes_only_the_balances(root: Path):
     assert run(root, "carry", "xi", "--yes") == before.replace("250.00", "240.00").replace("150.00", "140.00")
 
 
-@pytest.mark.soak
 def test_importing_the_same_rows_changes_nothing(root: Path):
     before = (root / FEBRUARY).read_text("utf-8")
 
@@ -73,7 +72,6 @@ def test_replacing_writes_the_new_rows_as_yaml(root: Path):
     assert text.endswith("# 完\n")
 
 
-@pytest.mark.soak
 def test_replacing_an_earlier_month_carries_its_balance_into_the_yaml_file(root: Path):
     before = (root / FEBRUARY).read_text("utf-8")
     january = (root / FINANCE / "2026-01.csv").read_text("utf-8")
@@ -146,7 +144,6 @@ def test_a_broken_file_is_replaced_only_once_git_has_a_copy(root: Path):
     assert run(root, "import", root.parent / "2026-02.csv", *WHERE, "--replace").startswith("- 序号: ")
 
 
-@pytest.mark.soak
 def test_a_yaml_table_can_be_imported(root: Path):
     before = (root / FEBRUARY).read_text("utf-8")
     written(root.parent, "new.yaml", before.replace("修三组路灯", "修四组路灯"))
@@ -165,7 +162,6 @@ def test_a_list_of_people_in_yaml_is_imported_into_the_private_folder(tmp_path: 
     assert "王小明" in (root / "content_private/dong/xi/subsidy/2026Q1--elderly.csv").read_text("utf-8")
 
 
-@pytest.mark.soak
 def test_fixing_leaves_yaml_as_it_is(root: Path):
     before = changed(root, FEBRUARY, ("2026-02-12", "2026/2/12")).joinpath(FEBRUARY).read_text("utf-8")
 

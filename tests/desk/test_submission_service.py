@@ -103,7 +103,6 @@ def test_the_register_reads_as_well_after_a_landing_as_before(county: DeskCounty
     assert after_it.findings == before.findings
 
 
-@pytest.mark.soak
 def test_several_villages_go_in_with_one_press_and_need_a_reviewer_for_all_of_them(county: DeskCounty):
     local, township = county.enrol(), county.enrol("qingxi", role="乡镇经管站")
     handed = county.hand_in(county.table(), county.table(ZHUYUAN))
@@ -287,7 +286,6 @@ def test_the_same_sheet_twice_is_reported_and_kept_once(county: DeskCounty):
         county.hand_in(county.table(MICRO, county.read(MICRO), register={}))
 
 
-@pytest.mark.soak
 def test_a_sheet_drawn_up_against_an_older_table_clashes_unless_it_goes_over_it(county: DeskCounty):
     reviewer = county.enrol()
     stale = county.table(content=county.read(FINANCE) + b"\n")
@@ -312,7 +310,6 @@ def test_a_concurrent_change_is_shown_to_the_reviewer_and_stays(county: DeskCoun
     assert county.repo.git("rev-parse", "main") == theirs
 
 
-@pytest.mark.soak
 def test_main_may_move_on_in_other_files_before_the_sign_off(county: DeskCounty):
     reviewer, handed = county.enrol(), county.hand_in()
     county.repo.write(MICRO, county.read(MICRO) + b"\n")
@@ -337,7 +334,6 @@ def test_uncommitted_work_in_the_same_file_is_never_written_over(county: DeskCou
     assert county.repo.git("rev-parse", "main") == head
 
 
-@pytest.mark.soak
 def test_uncommitted_work_in_other_files_stays_as_it_is(county: DeskCounty):
     reviewer, handed = county.enrol(), county.hand_in()
     county.repo.write(MICRO, b"work")
@@ -379,7 +375,6 @@ def test_undo_is_refused_when_the_table_was_changed_again(county: DeskCounty):
         county.office.undo(first.name, CLERK, "核对", after(11), reviewer.name, PASSPHRASE)
 
 
-@pytest.mark.soak
 def test_undo_takes_out_its_own_line_of_the_register_alone(county: DeskCounty):
     reviewer = county.enrol()
     before = county.read(REGISTER)
@@ -466,7 +461,6 @@ def test_a_path_that_is_no_place_of_a_table_is_refused(county: DeskCounty, shown
         county.office.hand_in(NewSubmission((astray,), CLERK), MORNING)
 
 
-@pytest.mark.soak
 def test_a_confirmed_layout_lands_with_its_table(county: DeskCounty):
     reviewer = county.enrol()
     path = county.root / "mappings" / "qingxi" / "qingshi.yaml"
@@ -511,7 +505,6 @@ def test_the_service_reports_that_git_is_missing(county: DeskCounty, monkeypatch
         SubmissionService(county.root, county.home).hand_in(NewSubmission((table,), CLERK), MORNING)
 
 
-@pytest.mark.soak
 def test_a_clone_that_turns_line_ends_keeps_the_very_bytes(tmp_path: Path):
     county = new_county(tmp_path)
     county.repo.git("config", "core.autocrlf", "true")
@@ -529,7 +522,6 @@ def test_a_clone_that_turns_line_ends_keeps_the_very_bytes(tmp_path: Path):
     assert county.is_clean()
 
 
-@pytest.mark.soak
 def test_another_git_at_work_is_no_crash(county: DeskCounty):
     reviewer, handed = county.enrol(), county.hand_in()
     lock = county.root / ".git" / "index.lock"

@@ -306,7 +306,6 @@ def test_last_month_s_title_replaces_no_list_unless_the_period_is_given(county: 
     assert take(county, stale) == []
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("rows", "advice"),
     [
@@ -323,7 +322,6 @@ def test_a_further_payment_without_a_label_is_told_how_to_get_one(county: NewCou
     assert all(words in printed for words in advice)
 
 
-@pytest.mark.soak
 def test_the_word_for_a_correction_is_understood_if_there_is_a_list_to_correct(county: NewCounty):
     assert take(county, elderly("7月", kind="更正")) == ["sheet-words-unread"]
     assert take(county, elderly("7月", ROWS.replace("50", "60"), "更正")) == []

@@ -194,7 +194,6 @@ def test_monthly_sums_are_never_published_as_a_quarter_s(county: NewCounty):
     assert [path.parts[-2:] for path in lists(county)] == [("welfare_list", "2026-08--dibao.csv")]
 
 
-@pytest.mark.soak
 def test_fine_rates_and_committed_totals_are_shown_as_written(county: NewCounty):
     display(county, "姓名,面积,标准,金额\n张大山,2.125,75.6213,160.70\n", name="稻谷补贴")
     county.write(f"{VILLAGE}/subsidy/2026Q3.csv", TOTALS)

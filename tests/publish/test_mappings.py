@@ -57,7 +57,6 @@ def test_a_broken_or_emptied_mapping_leaves_the_published_table_online(county: S
         assert county.correction_summaries() == []
 
 
-@pytest.mark.soak
 def test_the_diff_reads_a_broken_mapping_as_the_last_readable_one_before_it(county: ShownCounty):
     readable = (county.root / MAPPINGS).read_text("utf-8")
     county.write(MAPPINGS, "finance: [")

@@ -45,7 +45,6 @@ def spoil(release: Path, slug: str) -> Path:
     return page
 
 
-@pytest.mark.soak
 def test_a_village_that_did_not_change_is_not_read_again_and_one_that_did_is(repo: Repo, county: County):
     before = branched(repo, county.release())
     county.villages["hekou"]["hekou/index.html"] += "新的一行"
@@ -67,7 +66,6 @@ def test_a_village_that_is_gone_leaves_the_branch(repo: Repo, county: County):
     assert branched(repo, release) == shown(release)
 
 
-@pytest.mark.soak
 def test_a_village_goes_back_to_what_it_was(repo: Repo, county: County):
     branched(repo, county.release())
     kept = county.villages["hekou"]["hekou/index.html"]
@@ -91,7 +89,6 @@ def test_a_branch_that_somebody_changed_by_hand_shows_what_is_served_again(repo:
     assert branched(repo, release) == shown(release)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("lost", ["pages:qingshi/index.html", "pages:qingshi/data", "pages:qingshi"])
 def test_an_object_that_git_has_lost_is_hashed_anew(repo: Repo, county: County, lost: str):
     branched(repo, county.release())

@@ -47,7 +47,6 @@ def carrying(tmp_path: Path) -> Path:
     return county_with(tmp_path, f"cunwu==0.1.0 --hash=sha256:{sha256(b'old')}")
 
 
-@pytest.mark.soak
 def test_it_holds_no_records_and_the_guard_has_nothing_to_say(wheel: CarriedWheel):
     assert not [name for name in ZipFile(io.BytesIO(wheel.content)).namelist() if "shipped/content" in name]
     assert leaks_in(wheel.path, wheel.content) == []

@@ -23,7 +23,6 @@ def asked(county: ShownCounty) -> list[str]:
     return [flag["message"] for flag in api.flags(county.root) if "改过" in flag["message"]]
 
 
-@pytest.mark.soak
 def test_a_commitment_that_was_removed_is_asked_about(county: ShownCounty):
     (county.root / SEAL).unlink()
     county.publish()

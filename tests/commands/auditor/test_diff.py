@@ -315,7 +315,6 @@ def test_the_commit_of_the_log_points_to_the_last_change_of_records(records: Rec
     assert "支出 -10.00 元" in run(records, named).stdout
 
 
-@pytest.mark.soak
 def test_a_new_file_that_is_too_large_to_compare_is_named(records: Records):
     (records.root / VILLAGE / "finance/2026-12.csv").write_bytes(b"0" * 33 * 2**20)
     records.commit("2026-02-11", "误传")

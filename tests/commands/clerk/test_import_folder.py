@@ -131,7 +131,6 @@ def test_missing_months_are_named(place: Path):
     assert "2024-02、2024-04～2026-08" in section(place, "中间缺的账")
 
 
-@pytest.mark.soak
 def test_a_second_run_takes_what_was_fixed_and_nothing_twice(place: Path, tmp_path: Path):
     again = copy_whole(place, tmp_path / "again")
     (again / "旧账/王村/2023/11月.csv").write_text(wang(2023, 11), encoding="utf-8")

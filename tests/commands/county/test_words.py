@@ -96,7 +96,6 @@ def test_findings_are_worded_in_the_language_asked_for_by_every_worker(tmp_path:
         assert "逾期" not in result.stdout
 
 
-@pytest.mark.soak
 def test_a_build_in_another_language_writes_nothing_and_words_the_cached_findings(small: Path):
     ledger = small / "content/qingxi/qingshi/finance/2026-10.csv"
     ledger.parent.mkdir(exist_ok=True)

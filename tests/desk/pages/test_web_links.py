@@ -46,13 +46,11 @@ def test_a_published_entry_is_linked_and_unlinked_without_a_commit(clerk: Clerk,
     assert is_asked(clerk)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("entry", "link"), [(ENTRY, "项目 1999-01"), ("1 2026-10-11 88.00", "项目 2026-02")])
 def test_what_was_not_offered_is_refused(clerk: Clerk, entry: str, link: str):
     assert clerk.post("/links/qingshi", {"entry": entry, "link": link}).status == 422
 
 
-@pytest.mark.soak
 def test_minutes_pick_their_thing_and_the_record_that_they_change(clerk: Clerk):
     page = clerk.follow(
         clerk.post("/documents", {"village": "qingshi", "item": "meeting", "stem": "2026-03-28"})
@@ -63,7 +61,6 @@ def test_minutes_pick_their_thing_and_the_record_that_they_change(clerk: Clerk):
     assert 'value="meeting/2026-03-28"' not in page.html
 
 
-@pytest.mark.soak
 def test_one_answer_at_upload_settles_the_project_and_its_meeting(clerk: Clerk, county: Path):
     (county / TARGET).unlink()
     (county / "content/qingxi/qingshi/projects/2026.csv").write_text(
@@ -99,7 +96,6 @@ def test_a_published_entry_takes_both_at_once_and_an_empty_form_takes_nothing_ba
     assert "项目 2026-02,2026-07-28" in lines[-1]
 
 
-@pytest.mark.soak
 def test_only_an_income_is_told_how_to_book_a_refund(clerk: Clerk):
     book = "青石村村集体2026年10月银行存款日记账\n日期,摘要,收入,支出\n"
     book += "2026-10-02,文汇店,260,\n2026-10-03,杂项,,90"
@@ -112,7 +108,6 @@ def test_only_an_income_is_told_how_to_book_a_refund(clerk: Clerk):
     assert "退回来" not in expense
 
 
-@pytest.mark.soak
 def test_a_correction_asks_only_about_the_row_that_is_new(clerk: Clerk):
     head = f"{TITLE}\n日期,摘要,主体,账户,收入,支出\n2026-10-11,付路肩款,村集体,银行,,8800.00\n"
 

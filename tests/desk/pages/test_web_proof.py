@@ -44,7 +44,6 @@ def review_of(clerk: Clerk, page: Page) -> Page:
     return clerk.follow(hand_in(clerk, page))
 
 
-@pytest.mark.soak
 def test_a_ledger_that_proves_itself_is_read_back_as_proved(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger())
     assert "都对上了" in page.text
@@ -158,7 +157,6 @@ def test_our_own_balances_do_not_prove_a_table_that_is_taken_up_again(clerk: Cle
     assert "已核对" not in page.text
 
 
-@pytest.mark.soak
 def test_a_doubtful_row_is_answered_with_one_click_and_the_answer_can_be_taken_back(clerk: Clerk):
     page = put_in(clerk, *DOUBTED)
     assert "有 1 个问题要答" in page.text
@@ -179,7 +177,6 @@ def test_any_row_can_be_left_out_and_the_reviewer_is_informed_its_place_only(cle
     assert "修水渠" not in review
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("reply", ["99=合计", "4=别的", "ZZ4=合计", "=合计"])
 def test_an_answer_about_no_row_of_the_sheet_is_refused(clerk: Clerk, reply: str):
     assert answer(clerk, put_in(clerk), "rows", answer=reply).status in (400, 422)

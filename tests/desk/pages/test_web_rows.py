@@ -199,7 +199,6 @@ def test_progress_needs_no_reason_and_changes_only_its_cells(clerk, county):
     assert "更新：1 条有新情况：已付、完工日、进度" in reviewers_page.text
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("cells", [{"预算": "140000"}, {"已付": "9万"}, {"备注": ""}])
 def test_changing_what_was_published_is_a_correction_and_needs_a_reason(clerk, cells):
     page = send(clerk, clerk.get(ROAD), cells)
@@ -210,7 +209,6 @@ def test_changing_what_was_published_is_a_correction_and_needs_a_reason(clerk, c
     assert (page.has_field("reason"), hand_in(clerk, page).status) == (True, 422)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("column", "text"),
     [("受理日", "上个星期"), ("诉求", "请回电 13812345678"), ("承办", ""), ("承办", "=1+1")],

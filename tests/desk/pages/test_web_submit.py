@@ -215,7 +215,6 @@ def test_the_second_clerk_may_go_over_it_and_both_are_kept(clerk: Clerk):
     assert states == ["stale", "waiting"]
 
 
-@pytest.mark.soak
 def test_the_second_clerk_may_leave_it_to_the_first_and_keeps_the_own_sheet(clerk: Clerk):
     other = clerk.beside()
     first, second = clerk.put_in("账.csv", ledger()), other.put_in("乙.csv", other_ledger())
@@ -283,7 +282,6 @@ def test_a_carried_file_that_is_no_bundle_is_refused(clerk: Clerk):
     assert "没有办成" in page.text
 
 
-@pytest.mark.soak
 @in_county(lean_git_county)
 def test_a_table_that_cannot_be_handed_in_stays_when_the_rest_is(clerk: Clerk):
     bad = ledger(OPENING, INCOME.replace("3000.00", "三千"), title="竹园村2026年10月财务收支公开表")
@@ -352,7 +350,6 @@ def test_an_unpublished_submission_says_why_until_it_is(clerk: Clerk, county: Pa
     assert "县里没有发布" not in clerk.follow(clerk.post("/send")).text
 
 
-@pytest.mark.soak
 def test_a_nil_declaration_is_ticked_signed_and_entered(county: Path, tmp_path: Path):
     settings = county / "site_config/county.yaml"
     text = settings.read_text(encoding="utf-8")

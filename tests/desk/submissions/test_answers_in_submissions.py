@@ -15,7 +15,6 @@ pytestmark = pytest.mark.slow
 ANSWERS = 'finance:\n  "类别:支出":\n    "付护林员张有财工资": "公益事业"\n'.encode()
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("has_git", [True, False])
 def test_answers_reach_the_private_root_when_the_public_table_is_approved(tmp_path: Path, has_git: bool):
     county = new_county(tmp_path)

@@ -82,7 +82,6 @@ def facts(table: ImportedTable, code: str, name: str) -> list[object]:
     return [finding.finding.facts[name] for finding in table.findings if finding.finding.code == code]
 
 
-@pytest.mark.soak
 def test_the_three_largest_guesses_are_offered_and_none_is_written(root: Path):
     table = hand_in(root, 7, *(f"收村口{n}号门面租金,{n}10," for n in range(1, 5)))
 

@@ -267,7 +267,6 @@ def test_a_private_persons_invoice_is_one_question_and_never_shown(root: Path, t
     assert "田桂香" not in shown_text(root)
 
 
-@pytest.mark.soak
 def test_a_page_that_is_no_invoice_is_not_lost_to_an_excerpt(root: Path, tmp_path: Path):
     both = PdfWriter(clone_from=io.BytesIO(older_pdf()))
     both.append(io.BytesIO(paper(f"ID {OLD_ID}")))
@@ -309,7 +308,6 @@ def test_an_earlier_receipt_is_read_later_and_erased_with_what_was_read(root: Pa
     assert SELLER not in (root / KEPT).read_text("utf-8")
 
 
-@pytest.mark.soak
 def test_one_invoice_attached_in_two_villages_is_flagged_in_both(root: Path, tmp_path: Path):
     shutil.copytree(root / "content/dong/xi", root / "content/dong/bei")
     changed(

@@ -187,7 +187,6 @@ def test_nothing_is_quoted_if_any_commit_fails_the_privacy_scan(county: Repo):
     assert "470" not in comment
 
 
-@pytest.mark.soak
 def test_small_edits_do_not_crowd_out_a_large_one(county: Repo):
     padding = "".join(f"2026-01-02,零星{number},,1\n" for number in range(60))
     changed(county.root, JANUARY, ("2026-01-05", f"{padding}2026-01-05"), ("18470", "13470"))
