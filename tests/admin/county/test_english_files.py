@@ -97,7 +97,7 @@ def test_init_lists_the_expected_items_and_says_how_to_change_them(tmp_path: Pat
 
     done = cunwu("init", folder, "--english", "--code", "999900", "--name", "Demo", "--engine", "cunwu")
 
-    titles = dict(re.findall(r"^  ([a-z_]+)  +(.+)$", done.stdout, re.MULTILINE))
-    assert tuple(titles) == load_config(folder).settings.items
+    (listed,) = re.findall(r"These items are due: ([^.]+)\.", done.stdout)
+    titles = dict(zip(load_config(folder).settings.items, listed.split(", "), strict=True))
     assert titles["finance"] == "Income and expenses"
-    assert "edit items in site_config/county.yaml" in done.stdout
+    assert "site_config/county.yaml shows how to add the other statutory items" in done.stdout

@@ -90,4 +90,5 @@ def test_the_english_answer_that_a_finding_suggests_is_accepted(tmp_path):
 
     county.run("import", book, *where, "--map", "category:Withdrawal=Internal transfer")
 
-    assert "finance,类别,Withdrawal,内部转账" in (county.root / VILLAGE / "words.csv").read_text("utf-8")
+    words = (county.root / VILLAGE / "words.csv").read_text("utf-8")
+    assert "finance,category,Withdrawal,Internal transfer" in words
