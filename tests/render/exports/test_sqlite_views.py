@@ -17,7 +17,7 @@ from tests.support.git.repositories import Repo
 from tests.support.manual.blocks import blocks_of
 from tests.support.new_counties import QINGXI, init_county
 
-pytestmark = pytest.mark.soak
+pytestmark = pytest.mark.slow
 
 
 VILLAGE = "content/qingxi/qingshi"
@@ -84,6 +84,7 @@ def queries_of(page: str) -> list[str]:
     return [block.text for block in blocks_of(page) if block.language == "sql"]
 
 
+@pytest.mark.soak
 def test_the_guide_s_queries_give_the_right_rows_in_datasette(exports: Path):
     addresses = [f"/county.json?{urlencode({'sql': query})}" for query in queries_of("guides/auditors")]
 
@@ -98,6 +99,7 @@ def test_both_guides_have_the_same_queries():
     assert queries_of("zh/guides/auditors") == queries_of("guides/auditors")
 
 
+@pytest.mark.soak
 @pytest.mark.parametrize("name", ["late_corrections", "round_sums", "shared_payees", "split_spending"])
 def test_datasette_runs_each_ready_query(exports: Path, name: str):
     folder = exports / "third"
