@@ -106,7 +106,7 @@ def _unmarked(rows: list[Row], draft: ParsedTable) -> list[Row]:
 def is_outside(path: Path, base: Path) -> bool:
     """Return whether a link on the way from ``base`` to ``path`` could lead out of it."""
     step = path
-    while step != base and step != step.parent:
+    while step not in (base, step.parent):
         if step.is_symlink():
             return True
         step = step.parent
