@@ -183,5 +183,5 @@ def _validate(column: SettingBox, cell: str, label: str) -> None:
         raise BadFormError(_("Write the amount in figures, in yuan, such as 5000"))
     if column.kind == "phone" and not (is_office_number(cell) or _MOBILE.fullmatch(cell)):
         raise BadFormError(
-            _("Write a landline with its area code, such as 023-23456789, or a hotline such as 12345.")
+            _("Write a landline with its area code, such as 0xx-xxxxxxxx, or a hotline such as 12345.")
         )

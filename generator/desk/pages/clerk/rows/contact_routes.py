@@ -164,7 +164,7 @@ def _problems(context: AppContext, village: Village, offices: Sequence[Contact])
                 )
                 if is_mobile
                 else _(
-                    "Write a landline with its area code, such as 023-23456789, or a hotline such as 12345."
+                    "Write a landline with its area code, such as 0xx-xxxxxxxx, or a hotline such as 12345."
                 )
             )
     return problems
