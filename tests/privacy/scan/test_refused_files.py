@@ -243,6 +243,24 @@ NEXT_MONTH = REGISTER_PATH.replace("2026-10", "2026-11")
 
 
 @pytest.mark.parametrize(
+    ("category", "is_refused"),
+    [
+        ("Deposit - John Smith", True),
+        ("Advance (Mary Brown)", True),
+        ("Repairs - Village Hall", False),
+        ("Rent: fish pond", False),
+        ("Water/Electricity", False),
+    ],
+)
+def test_the_hook_stops_an_english_sub_account_that_is_a_name(tmp_path: Path, category, is_refused):
+    repo = county(tmp_path)
+    repo.write(REGISTER_PATH, f"{HEADINGS}2026-10-20,Advance,{category},300\n")
+    repo.git("add", "--all")
+
+    assert [(leak.line, leak.column) for leak in scan_staged(repo.root)] == [(2, "category")] * is_refused
+
+
+@pytest.mark.parametrize(
     ("before", "after", "is_error"),
     [
         ({REGISTER_PATH: PAPER + ADVANCE}, {REGISTER_PATH: PAPER, SECOND_PART: ADVANCE}, False),

@@ -1,19 +1,22 @@
-"""Finds the names that the reader cuts from a record's accounts, as in 内部往来-张某某."""
+"""Finds the names in a record's accounts, as in 内部往来-张某某 or "Deposit - John Smith"."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
+from generator.privacy.detectors.name_cells import names_in_cell
 from generator.privacy.scan.admission.file_lines import FileLine
 from generator.privacy.scan.admission.people_columns import PeopleColumn
 from generator.privacy.scan.admission.schema_file import SchemaFile
 
 _ACCOUNT = "科目"
+_BETWEEN_LEVELS = lazy_regex(r" - |[:/(]")
 
 
 def cut_names(lines: Sequence[FileLine], schema: SchemaFile) -> Iterator[PeopleColumn]:
-    """Yield each cell of accounts from which a person's name would be cut, as a column of its own."""
+    """Yield each cell of accounts that names a person, as a column of its own."""
     field = schema.account_field
     if field is None:
         return
@@ -22,6 +25,8 @@ def cut_names(lines: Sequence[FileLine], schema: SchemaFile) -> Iterator[PeopleC
         for heading, cell in line.headed_cells():
             columns.setdefault(heading, []).append((line.number, cell))
     for heading, cells in columns.items():
+        if _is_column_of(field, heading, schema):
+            yield from _latin_sub_accounts(heading, cells)
         texts = [text for _number, text in cells]
         # The reader is slow to import, and it cuts nothing from a standard word or from English.
         if all(text.isascii() or text in field.words for text in texts):
@@ -32,10 +37,23 @@ def cut_names(lines: Sequence[FileLine], schema: SchemaFile) -> Iterator[PeopleC
                 yield PeopleColumn(heading, number, names, has_figures=True, is_list=False)
 
 
+def _is_column_of(field: Field, heading: str, schema: SchemaFile) -> bool:
+    named_field = schema.field_called(heading)
+    return named_field is not None and named_field.name == field.name
+
+
+def _latin_sub_accounts(heading: str, cells: Sequence[tuple[int | None, str]]) -> Iterator[PeopleColumn]:
+    """Yield each cell in Latin letters with a sub-account that is a name. The reader would publish it."""
+    for number, text in cells:
+        _account, *sub_accounts = _BETWEEN_LEVELS.split(text) if text.isascii() else [text]
+        names = frozenset(name for level in sub_accounts for name in names_in_cell(level.strip(" )")))
+        if names:
+            yield PeopleColumn(heading, number, names, has_figures=True, is_list=False)
+
+
 def _shown_texts(heading: str, texts: Sequence[str], field: Field, schema: SchemaFile) -> Sequence[str]:
     """Return what may be published of a column's cells."""
-    named_field = schema.field_called(heading)
-    if named_field is not None and named_field.name == field.name:
+    if _is_column_of(field, heading, schema):
         from generator.read.grids.account_words import public_column
 
         return public_column(heading, texts, field)
