@@ -121,14 +121,16 @@ def git_text(
     return run_git(folder, *arguments, content=content, extra=extra).decode().strip()
 
 
-def git_output(folder: Path, *arguments: str, in_hook: bool = False) -> str | None:
+def git_output(
+    folder: Path, *arguments: str, extra: Mapping[str, str] | None = None, in_hook: bool = False
+) -> str | None:
     """Return git's output in ``folder``, without its last line break; None if git fails or is missing.
 
     Raises SetupError where git cannot read its own files.
     """
     if not has_git():
         return None
-    result = try_git(folder, *arguments, in_hook=in_hook)
+    result = try_git(folder, *arguments, extra=extra, in_hook=in_hook)
     if result.returncode:
         require_readable(result.stderr)
         return None

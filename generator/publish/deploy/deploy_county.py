@@ -148,6 +148,8 @@ def _update_clone(job: DeployJob, clone: WorkClone) -> None:
     move_to_newest(
         clone, job.branch, is_pipeline=job.is_pipeline, is_target_empty=is_empty and not job.is_server
     )
+    if job.is_pipeline:
+        clone.refresh_index()
     if is_empty and job.is_server:
         clone.require_restored()
 

@@ -69,6 +69,13 @@ class WorkClone(NamedTuple):
         if self.is_shallow:
             run_git(self.root, "fetch", "--quiet", "--unshallow", extra=with_prompts())
 
+    def refresh_index(self) -> None:
+        """Let git note once that the files of a fresh checkout are unchanged.
+
+        Git distrusts the times of files that are as new as its index, so each later command would hash them.
+        """
+        try_git(self.root, "update-index", "-q", "--refresh")
+
     def reset_to(self, branch: str) -> None:
         """Move to the newest commit: a job that waited or runs again has an older log, or purged data."""
         run_git(self.root, "fetch", "--quiet", "origin", f"+refs/heads/{branch}:refs/remotes/origin/{branch}")

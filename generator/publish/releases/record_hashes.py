@@ -7,6 +7,7 @@ import json
 import os
 from collections.abc import Iterator
 from datetime import datetime
+from io import FileIO
 from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig
@@ -37,7 +38,7 @@ def hashes_below(content: Path, display_path: str) -> dict[str, str]:
         files.setdefault(logged, []).append(path)
     hashes = {}
     for logged, twins in files.items():
-        file = standing_file(content / path for path in twins) if twins[1:] else content / twins[0]
+        file = standing_file(content / path for path in twins) if twins[1:] else f"{content}/{twins[0]}"
         hashes[f"{display_path}/{logged}"] = _sha256(file)
     return hashes
 
@@ -111,8 +112,10 @@ def _key(config: CountyConfig, log: LogFile, number: int, tree: str, moment: dat
     return hashlib.sha256(ascii(inputs).encode()).hexdigest()
 
 
-def _sha256(path: Path) -> str:
-    return hashlib.sha256(path.read_bytes()).hexdigest()
+def _sha256(path: Path | str) -> str:
+    # A pipeline hashes every record in every run, and pathlib and a buffer would cost more than the hash.
+    with FileIO(path) as file:
+        return hashlib.sha256(file.read()).hexdigest()
 
 
 def _files(repo_root: str, below: str) -> Iterator[str]:

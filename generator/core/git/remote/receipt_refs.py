@@ -137,7 +137,8 @@ def named_digests(content: Path, *, with_proposals: bool, commit: str = "HEAD") 
     """Return the receipts that the committed records in ``content`` name, and those of other branches."""
     pattern = f"{RECEIPT_MARK}[[:cntrl:]0123456789abcdef]+"
     grep = ("grep", "--text", "-h", "-o", "-E", pattern)
-    text = git_output(content, *grep, commit, "--", ".") or ""
+    # The pattern is ASCII, and git searches twice as fast in a locale that does not decode the text.
+    text = git_output(content, *grep, commit, "--", ".", extra={"LC_ALL": "C"}) or ""
     if with_proposals:
         plain = ("--format=", "--patch", "--text", "--unified=0", "--no-ext-diff", "--no-textconv")
         proposals = ("--branches", "--not", "HEAD")
