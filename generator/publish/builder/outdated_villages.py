@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from contextlib import suppress
 
 from generator.core.system.cache_database import DamagedCacheError, open_database
@@ -20,28 +20,32 @@ from generator.read.folders.source_file import SourceFile
 from generator.read.folders.stored_files import canonical_path, record_key
 
 
-def outdated_folders(paths: BuildPaths, change: SiteChange) -> list[str] | None:
+def outdated_folders(
+    paths: BuildPaths, change: SiteChange, *, uploaded: Container[str] = ()
+) -> list[str] | None:
     """Return the folders of the outdated villages, or None if the build cache does not describe this site.
 
     A village is skipped if it failed to build, or if its records match the publication log and its pages
-    match those online. If personal data was purged since the build, every village is outdated.
+    match those online: in the served release, or among the root hashes ``uploaded`` to a bucket. If personal
+    data was purged since the build, every village is outdated.
     """
     with suppress(DamagedCacheError):
         if paths.cache.is_file():
             if predates_erasure(change.config.root, paths, change.config.settings.lists.folder):
                 return [village.folder for village in change.county.villages]
-            return _outdated(paths, change)
+            return _outdated(paths, change, uploaded)
     return None
 
 
-def _outdated(paths: BuildPaths, change: SiteChange) -> list[str] | None:
+def _outdated(paths: BuildPaths, change: SiteChange, uploaded: Container[str]) -> list[str] | None:
     unbuilt = change.built.named(UNBUILT)
     outdated = []
     with open_database(paths.cache, read_only=True) as cache:
         for village in change.county.villages:
             manifest_name = f"{village.slug}/{MANIFEST}"
             root_hash = change.built.parts.get(manifest_name)
-            is_served = root_hash is not None and root_hash == change.former.parts.get(manifest_name)
+            served_hash = change.former.parts.get(manifest_name)
+            is_served = root_hash is not None and (root_hash == served_hash or root_hash in uploaded)
             if village.slug in unbuilt or (is_served and village.folder not in change.changes):
                 continue
             site = built_site(cache, village.slug)

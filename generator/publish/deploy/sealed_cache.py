@@ -9,7 +9,7 @@ from __future__ import annotations
 import hashlib
 import os
 import shutil
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from datetime import date
 from functools import partial
@@ -22,7 +22,7 @@ from generator.core.system.cache_file import remove_file
 from generator.core.system.file_stats import racy_threshold
 from generator.core.system.parallel_map import parallel_map
 from generator.core.values.manifest import NAME as MANIFEST
-from generator.core.values.manifest import RULES, UNBUILT, Manifest, sound_manifest
+from generator.core.values.manifest import RULES, UNBUILT, Manifest, unverified_manifest
 from generator.core.values.shown_records import NAME as SHOWN
 from generator.core.values.shown_records import REPLACED_VERSIONS
 from generator.core.values.site import TITLES
@@ -88,8 +88,8 @@ class SealedCache:
             folder.mkdir(parents=True, exist_ok=True)
         # The root hashes of the villages whose files are all in site/, and were hashed by this run.
         self.restored: set[str] = set()
-        # The root hashes of the villages whose pages were left in their packs.
-        self.still_packed: set[str] = set()
+        # The villages whose pages were left in their packs: the files that each has in site/, by root hash.
+        self.still_packed: dict[str, set[str]] = {}
         self._published = self._unpack(*committed_seal(root))
         with open_database(paths.cache) as cache:
             before = racy_threshold()
@@ -118,16 +118,20 @@ class SealedCache:
         site = self._paths.site
         villages = list(self._villages(sites))
         expected = _portal_files(sites)
-        for _village, manifest in villages:
+        for village, manifest in villages:
             expected |= manifest.files
-        sound = _prune(str(site), "", expected)
+            content = manifest.content(sites.get(village.slug).root)
+            expected[manifest_path(village.slug)] = hashlib.sha256(content).hexdigest()
+        sound = _prune(str(site), "", partial(_has_hash, expected))
         packs = {}
         for village, manifest in villages:
             root_hash = sites.get(village.slug).root
             pack = self._packs / root_hash
             lacking = {path: digest for path, digest in manifest.files.items() if path not in sound}
-            if root_hash in uploaded and pack.is_file() and self._indexes(village).isdisjoint(lacking):
-                self.still_packed.add(root_hash)
+            indexes = self._indexes(village)
+            if root_hash in uploaded and pack.is_file() and indexes.isdisjoint(lacking):
+                receipts = _receipts(village, manifest.files)
+                self.still_packed[root_hash] = {manifest_path(village.slug), *indexes, *receipts}
             else:
                 packs[root_hash] = Pack(village, pack, lacking)
         make_packer = partial(Packer, self.config, site)
@@ -135,9 +139,12 @@ class SealedCache:
         self.restored.update(compress(packs, list(results)))
         for village, manifest in villages:
             root_hash = sites.get(village.slug).root
-            # A village without its manifest is built again.
-            if root_hash in self.restored or root_hash in self.still_packed:
-                (site / manifest_path(village.slug)).write_bytes(manifest.content(root_hash))
+            name = manifest_path(village.slug)
+            if root_hash not in self.restored and root_hash not in self.still_packed:
+                # A village without its manifest is built again.
+                (site / name).unlink(missing_ok=True)
+            elif name not in sound:
+                (site / name).write_bytes(manifest.content(root_hash))
         for name in (PORTAL, *(village.slug for village, _manifest in villages)):
             for path, (_size, time) in sites.get(name).stats.items():
                 with suppress(OSError):
@@ -182,11 +189,13 @@ class SealedCache:
             if village.slug not in release.named(UNBUILT)
             and (root_hash := sites.get(village.slug).root) == release.parts.get(manifest_path(village.slug))
         }
+        released = [village for root_hash, village in villages.items() if root_hash not in self.still_packed]
         if is_staged:
-            self._remove_pages(sites, villages.values(), served)
+            self._remove_pages(sites, villages)
+            self._copy_manifests_and_receipts(released, served)
         self._update_packs(villages, served)
         if is_staged and has_bucket:
-            self._copy_indexes(villages.values(), served)
+            self._copy_indexes(released, served)
         # Without a new line there is no commit, so the archive of the last one must stay.
         if _read(served / MANIFEST) != self._published.content():
             with ZipFile(self._archive, "w") as archive:
@@ -195,19 +204,26 @@ class SealedCache:
                         archive.write(file, file.name)
         return _sha256(self._archive)
 
-    def _remove_pages(self, sites: BuiltSites, villages: Iterable[Village], served: Path) -> None:
-        """Leave in site/ only the portal, and the manifests and receipts of ``villages``."""
+    def _remove_pages(self, sites: BuiltSites, villages: Mapping[str, Village]) -> None:
+        """Leave in site/ only the portal, and the files of those ``villages`` whose pages stayed packed."""
         site = self._paths.site
-        _prune(str(site), "", _portal_files(sites))
+        portal = _portal_files(sites)
+        beside_packs = set[str]()
+        for root_hash in self.still_packed.keys() & villages.keys():
+            beside_packs |= self.still_packed[root_hash]
+            # The new modification time shows a preview's build that pages are missing.
+            os.utime(site / manifest_path(villages[root_hash].slug))
+        _prune(str(site), "", lambda path, file: path in beside_packs or _has_hash(portal, path, file))
+
+    def _copy_manifests_and_receipts(self, villages: Iterable[Village], served: Path) -> None:
+        site = self._paths.site
         for village in villages:
             name = manifest_path(village.slug)
             (site / name).parent.mkdir(exist_ok=True)
             # The copy's new modification time shows a preview's build that pages are missing.
             shutil.copyfile(served / name, site / name)
-            for path in names_in(served / name):
-                # A pack is held in memory, and a village's receipts may be gigabytes.
-                if path.startswith(f"{village.slug}/receipts/"):
-                    link_or_copy(served / path, site / path)
+            for path in _receipts(village, names_in(served / name)):
+                link_or_copy(served / path, site / path)
 
     def _copy_indexes(self, villages: Iterable[Village], served: Path) -> None:
         """Put the indexes of ``villages`` into site/, so that the next run need not open their packs."""
@@ -226,7 +242,7 @@ class SealedCache:
     def _update_packs(self, villages: Mapping[str, Village], served: Path) -> None:
         """Keep the sound or unopened packs of ``villages``, given by root hash, and pack the others."""
         self._packs.mkdir(exist_ok=True)  # a purge deletes the folder
-        reusable = (self.restored | self.still_packed) & villages.keys()
+        reusable = (self.restored | self.still_packed.keys()) & villages.keys()
         for file in list(self._packs.iterdir()):
             if file.name not in reusable:
                 remove_file(file)
@@ -245,28 +261,40 @@ def _portal_files(sites: BuiltSites) -> dict[str, str]:
     return dict(recorded_groups(sites.get(PORTAL)).get("files", {}))
 
 
-def _prune(folder: str, prefix: str, expected: Mapping[str, str]) -> set[str]:
-    """Return the plain files below ``folder`` that have the ``expected`` SHA-256, and remove all else."""
-    sound = set[str]()
+def _receipts(village: Village, paths: Iterable[str]) -> list[str]:
+    """Return the receipts among ``paths``. They may be gigabytes, too much for a pack, which is in memory."""
+    folder = f"{village.slug}/receipts/"
+    return [path for path in paths if path.startswith(folder)]
+
+
+def _has_hash(expected: Mapping[str, str], path: str, file: str) -> bool:
+    return path in expected and _sha256(file) == expected[path]
+
+
+def _prune(folder: str, prefix: str, is_kept: Callable[[str, str], bool]) -> set[str]:
+    """Return the plain files below ``folder`` that ``is_kept`` accepts, and remove all else.
+
+    ``is_kept`` gets a file's path in the site, and its path on disk.
+    """
+    kept = set[str]()
     for entry in sorted_entries(folder):
         path = prefix + entry.name
         if entry.is_dir(follow_symlinks=False):
-            sound |= _prune(entry.path, f"{path}/", expected)
-            with suppress(OSError):
-                os.rmdir(entry)  # noqa: PTH106 (paths stay text: a county has 50,000)
-        elif (
-            path in expected
-            and entry.is_file(follow_symlinks=False)
-            and _sha256(entry.path) == expected[path]
-        ):
-            sound.add(path)
+            if inside := _prune(entry.path, f"{path}/", is_kept):
+                kept |= inside
+            else:
+                with suppress(OSError):
+                    os.rmdir(entry)  # noqa: PTH106 (paths stay text: a county has 50,000)
+        elif entry.is_file(follow_symlinks=False) and is_kept(path, entry.path):
+            kept.add(path)
         else:
             Path(entry).unlink()
-    return sound
+    return kept
 
 
 def _manifest_with(root_hash: str, path: Path) -> Manifest:
-    manifest = sound_manifest(_read(path))
+    """Return the manifest at ``path`` if its entries hash to ``root_hash``, or else an empty one."""
+    manifest = unverified_manifest(_read(path))
     return manifest if manifest is not None and manifest.root == root_hash else Manifest({})
 
 

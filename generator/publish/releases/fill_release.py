@@ -51,13 +51,7 @@ def fill_release(staged: StagedRelease, site: Path, rules: ReleaseRules, today: 
 
     For each village that passes, the metadata records its lists of persons and the privacy rules used.
     """
-    tasks = []
-    for task in tree_tasks(staged):
-        tree, root, _former = task
-        if root in rules.pipeline.uploaded:
-            _place_uploaded(site, tree, rules.digest)
-        else:
-            tasks.append(task)
+    tasks = tree_tasks(staged)
     # The rules are large, because they include every office's phone number. Send them to each process once,
     # not with every village.
     results = list(parallel_map(_TreeFiller.fill, tasks, make_state=partial(_TreeFiller, site, rules)))
@@ -68,15 +62,6 @@ def fill_release(staged: StagedRelease, site: Path, rules: ReleaseRules, today: 
     return ReleaseProblems(
         tuple(_expired_pages([*(tree for tree, _problems in results), *staged.known], today))
     )
-
-
-def _place_uploaded(site: Path, tree: VillageTree, rules_digest: str) -> None:
-    """Move the manifest and indexes of a village whose pages are in the bucket, and passed the same rules.
-
-    Such a village has no expired list, because the build would have given it new pages.
-    """
-    move_tree(site, tree)
-    tree.update_metadata(rules_digest=rules_digest, lists=(), register="")
 
 
 class _TreeFiller:

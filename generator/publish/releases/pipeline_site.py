@@ -18,6 +18,7 @@ class PipelineSite:
     # The villages whose files this run took from the cache, and hashed.
     restored: frozenset[str] = frozenset()
     # The villages that the bucket has already. Their pages stay in the cache, and the release lacks them.
+    # They passed today's rules, and have no expired list, because the build would have given them new pages.
     uploaded: frozenset[str] = frozenset()
 
     def has_passed(self, part: str, root_hash: str) -> bool:

@@ -223,6 +223,7 @@ def publish_site(
         logged = logged_manifest(config, plan.manifest, log.entries[-1]) if is_empty else None
         line = log.entries[-1] if logged else entry
         name = name_of(line.number, line.site)
+        pipeline = options.pipeline or PipelineSite()
         log_step(_("Copying the files that changed"))
         with stage(
             site,
@@ -231,9 +232,9 @@ def publish_site(
             name,
             is_whole=options.is_whole,
             carried=plan.carried,
+            uploaded=pipeline.uploaded,
         ) as staged:
             log_step(_("Verifying the pages and scanning for personal data"))
-            pipeline = options.pipeline or PipelineSite()
             rules = ReleaseRules(config, county, options.scan, options.rules_digest, entry.as_of, pipeline)
             if problems := fill_release(staged, site, rules, options.day):
                 return problems

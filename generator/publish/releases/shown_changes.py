@@ -156,6 +156,7 @@ def _changes(staged: StagedRelease, served: Path | None, entries: Sequence[LogEn
     old = manifest_in(served)
     new = staged.manifest
     trees = {tree.metadata.part: tree.files for tree in (*staged.fresh, *staged.known)}
+    trees.update(staged.left_out)
     if (
         served is not None
         and entries

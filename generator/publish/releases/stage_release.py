@@ -73,6 +73,8 @@ class StagedRelease:
     former: Path | None
     # The trusted trees that the fresh ones replace, by manifest path.
     before: Mapping[str, VillageTree] = field(default_factory=dict)
+    # The folder that has the indexes of each village that is left out of the release, by manifest path.
+    left_out: Mapping[str, Path] = field(default_factory=dict)
 
     def __enter__(self) -> StagedRelease:
         return self
@@ -92,12 +94,14 @@ def stage(
     *,
     is_whole: bool = False,
     carried: Container[str] = (),
+    uploaded: Container[str] = (),
 ) -> StagedRelease:
     """Write the files of ``site``, as ``manifest`` names them, into a release below ``target``.
 
     An unchanged village is not read: its tree was checked when it was made. With ``is_whole`` every file is
     copied again. The files and village manifests ``carried`` come from the served release. The new
-    trees stay empty, for ``fill_tree``. Raises SetupError, OSError.
+    trees stay empty, for ``fill_tree``. The villages ``uploaded`` (root hashes) are in a bucket already, and
+    appear only in the release's manifest. Raises SetupError, OSError.
     """
     for location in (RELEASES, TREES):
         remove_unfinished(target / location)
@@ -108,7 +112,11 @@ def stage(
     before: dict[str, VillageTree] = {}
     fresh: list[VillageTree] = []
     reused: list[VillageTree] = []
+    left_out: dict[str, Path] = {}
     for manifest_name, root_hash in manifest.parts.items():
+        if root_hash in uploaded:
+            left_out[manifest_name] = site
+            continue
         tree = None if is_whole and manifest_name not in carried else trees.find(manifest_name, root_hash)
         if tree is not None:
             reused.append(tree)
@@ -122,6 +130,7 @@ def stage(
             fresh.append(tree)
         link_tree(folder, tree)
     tops = {top_folder for tree in (*fresh, *reused) for top_folder in tree.metadata.tops}
+    tops.update(manifest_name.rpartition("/")[0] for manifest_name in left_out)
     copied = {MANIFEST}
     linked = set()
     (folder / MANIFEST).write_bytes(manifest.content())
@@ -146,6 +155,7 @@ def stage(
         linked=frozenset(linked),
         former=former,
         before=before,
+        left_out=left_out,
     )
 
 

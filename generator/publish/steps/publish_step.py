@@ -50,7 +50,8 @@ def publish_and_report(
     """Publish the built site, and print and return the result."""
     started = time.monotonic()
     root = config.root
-    options = options._replace(outdated=partial(outdated_folders, BuildPaths.below(root)))
+    uploaded = options.pipeline.uploaded if options.pipeline else ()
+    options = options._replace(outdated=partial(outdated_folders, BuildPaths.below(root), uploaded=uploaded))
     with publish_disk_errors(target):
         result = _publish_or_hold(config, target, options, clock.now())
         note_target(root, target)
