@@ -9,10 +9,13 @@ from pathlib import Path
 
 import pytest
 
+from generator.core.values.publication_log import NAME as LOG
+from generator.core.values.publication_log import read_log
 from tests.support.once import as_first_made
 from tests.support.publish.buckets import Store, release_files
 from tests.support.publish.cached_runs import OTHER, SITES, Pipeline, begin_pipeline, work_done
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR
+from tests.support.publish.shown_county import VILLAGE
 from tests.support.soak import with_soak
 
 PAGE = "qingshi/finance/2026-08/index.html"
@@ -75,6 +78,28 @@ def test_an_unchanged_village_is_not_unpacked_and_its_files_stay_in_the_bucket(p
     assert store.has_text("修剪茶园")
     assert PAGE in before
     assert unchanged_village(store) == before
+
+
+def test_a_village_that_stayed_packed_stays_packed_in_the_next_run_too(pipeline):
+    push_to_other_village(pipeline)
+    pipeline.deploy()
+    pipeline.edit(OTHER, "修剪茶园", "修剪果园")
+    pipeline.send()
+    pack = damage_pack(pipeline)
+
+    assert "cunwu-status: published" in pipeline.deploy()
+
+    assert pack.read_bytes() == DAMAGED
+
+
+def test_the_log_names_no_change_of_a_packed_village(pipeline):
+    push_to_other_village(pipeline)
+
+    pipeline.deploy()
+
+    entries, _faults = read_log((pipeline.work / LOG).read_bytes())
+    assert VILLAGE in entries[0].shown
+    assert VILLAGE not in entries[-1].shown
 
 
 def test_a_release_without_the_pages_of_a_packed_village_is_deleted(pipeline):
