@@ -1,4 +1,8 @@
-"""Relates the accounts of the statutory chart to a ledger's standard categories."""
+"""Relates the accounts of the statutory chart to a ledger's standard categories.
+
+An account has *levels*: 应收款-张三 is the account 应收款 (receivables) with the sub-account 张三, a person.
+Its *public title* keeps only the levels that are standard words.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +28,9 @@ _LEVELS = lazy_regex(
     r"(?s)(?P<code>\W*\d{3}[\d\W_]*)?(?P<name>(?!年)[\u4e00-\u9fff]{2,})\d*(?![、，,])[\W_](?P<rest>.+)"
 )
 _WORD = lazy_regex(r"[^\W\d_]+")
+# The start of a line in a statement: 其中 (of which), or a number such as 一、 or (2).
 _LINE_START = lazy_regex(rf"^(?:{OF_WHICH}\W*|\W?[一二三四五六七八九十\d]{{1,2}}\W+)")
+# "Not disclosed", which is published in place of a debtor's or creditor's name.
 _WITHHELD = "不公开"
 
 
@@ -119,6 +125,7 @@ def _is_debtor(part: str, whole: str) -> bool:
 
 def public_column(heading: str, cells: Sequence[str], field: Field) -> list[str]:
     """Return what may be published of a schema's ``account_field``."""
+    # The column holds the labels of a statement, and not the categories of a ledger.
     if field.role == "lead":
         return list(public_lines(cells, field))
     among_accounts = is_account_column(heading, cells)

@@ -55,6 +55,7 @@ class CellFinding(NamedTuple):
     is_unread: bool = False  # the cell could not be parsed, for example as a number or a date
     acceptable: str = ""  # the words of a title or note that the clerk may accept as they are
     choices: tuple[tuple[str, str], ...] = ()  # the key and the text of each proposed mapping
+    # The next two fields describe the proposed mappings in ``choices``.
     answers: frozenset[tuple[str, str, str]] = frozenset()  # the identity of each error that they answer
     covers: frozenset[tuple[str, str]] = frozenset()  # the village and period of each table that they give
 

@@ -21,10 +21,13 @@ from generator.read.grids.heading.split_tables import row_texts
 from generator.read.grids.rows.group_names import group_in_titles, is_group_name
 from generator.read.grids.titles.sheet_texts import SheetText, Where, texts_in
 
+# The number before a caption, such as 一、 or (2).
 _OUTLINE = lazy_regex(r"^(?:[一二三四五六七八九十0-9]{1,2}[、.]|\([一二三四五六七八九十0-9]{1,2}\))")
+# A numbered group that is not called 组, such as 三社, 第2生产队 or "Team No. 4".
 _NUMBERED = lazy_regex(
     r"第?[一二三四五六七八九十0-9]{1,3}(?:农业|经济|生产)?[社队](?![区员长会保])|(?i:(?:group|team)(?:no\.?)?([0-9]{1,2}))"
 )
+# The name of a hamlet, such as 李家湾.
 _HAMLET = lazy_regex(r"[\u3400-\u9fff]{1,4}(?:[庄屯寨湾坝沟坪岭坡塘冲堡营]|自然村)")
 # These end like the name of a group, but are offices or stand for no group in particular.
 _NO_GROUP = lazy_regex(
@@ -87,6 +90,7 @@ def _later_starts(draft: BlockDraft, first: str) -> list[GroupStart]:
     for row in sorted({*draft.table.rows, *draft.table.repeated}):
         cells = draft.grid.rows[row]
         if word := total_word(cells):
+            # The total of a page (页) does not end a group.
             is_summed = "页" not in word and not is_new
         elif _is_entry(draft, row):
             # A title may speak for all sections of a list, but a caption only for the rows above its total.
@@ -194,6 +198,7 @@ def _sole_numbered(words: str) -> str:
     if len(matches) != 1:
         return ""
     match = matches[0]
+    # Normalising removed the spaces from an English name, so "group2" becomes "Group 2" again.
     return f"{match[0][: match.start(1) - match.start()].capitalize()} {match[1]}" if match[1] else match[0]
 
 

@@ -1,4 +1,7 @@
-"""Decides which book a ledger continues if it does not name its owner or its account."""
+"""Decides which book a ledger continues if it does not name its owner or its account.
+
+A *book* is one account of one owner, such as the committee's cash, and has its own running balance.
+"""
 
 from __future__ import annotations
 

@@ -30,6 +30,7 @@ _MONTH = lazy_regex(r"[12][0-9]{3}-[01][0-9]")
 # The forms into which a spreadsheet converts text that it takes for a date or a month: 2026/3/5, Oct-25.
 _TURNED = lazy_regex(rf"[12][0-9]{{3}}/[0-9]{{1,2}}/[0-9]{{1,2}}|{_MONTH_YEAR.pattern}")
 _LONGEST_NUMBER = 24
+# The standard owner "a group's collective", which does not say which group.
 _ANY_GROUP = "组级集体"
 
 
@@ -139,6 +140,7 @@ def with_fen(cells: Sequence[str], field: Field) -> list[str]:
     places = max(0, -int(field.step.as_tuple().exponent)) if field.step else 0
     if not places:
         return list(cells)
+    # The cells whose decimal point is not yet ``places`` digits from the end.
     unpadded = {text for text in cells if text[-places - 1 : -places] != "."}
     plain = filter(number_form(field).fullmatch, unpadded)
     parts = ((text, *text.partition(".")) for text in plain)

@@ -1,4 +1,7 @@
-"""Splits a ledger in which cash and bank have their own columns, such as 现金收入 and 银行收入."""
+"""Splits a ledger in which cash and bank have their own columns, such as 现金收入 and 银行收入.
+
+A row, column or amount is *foreign* if it belongs to another account than the one being cut out.
+"""
 
 from __future__ import annotations
 
@@ -76,6 +79,7 @@ def split_by_columns(grid: Grid, table: SheetTable, vocabulary: Vocabulary) -> l
     accounts: dict[str, dict[str, HeadingLabel]] = {}
     for account, role, label in columns:
         accounts.setdefault(account, {})[role] = label
+    # No account has two columns with the same role.
     is_distinct = sum(map(len, accounts.values())) == len(columns)
     totals = accounts.pop(_TOTAL, {})
     whole = AccountSheet(grid, table)

@@ -101,6 +101,7 @@ def _proved_totals(rows: list[_MoneyRow]) -> set[int]:
         elif row.account and row.account not in opened:
             opened.add(row.account)
             sums["balance"] += row.figures.get("balance", row.flow)
+        # A summary row that names no account is a total if each of its figures equals the sum so far.
         elif not row.account and len(opened) > 1 and row.figures.items() <= sums.items():
             totals.add(row.row)
     return totals

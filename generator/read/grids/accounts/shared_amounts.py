@@ -42,6 +42,7 @@ def owners_of_amounts(
             for side, account in zip(amounts, accounts, strict=True):
                 owners[row, sides[side]] = account
                 sums[side] += amounts[side]
+        # A balance must not change in a row without an entry.
         elif not before.items() <= after.items():
             return None
         before = after

@@ -1,4 +1,7 @@
-"""Finds the columns of a list of payments that only break its amount down, such as by who pays."""
+"""Finds the columns of a list of payments that only break its amount down, such as by who pays.
+
+For example, a county's share of 300 and a township's share of 200 only break down an amount of 500.
+"""
 
 from __future__ import annotations
 

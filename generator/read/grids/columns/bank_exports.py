@@ -6,11 +6,14 @@ from collections.abc import Iterable
 
 from generator.core.system.lazy_regex import lazy_regex
 
+# Typical of a bank's export: the other party's account, a transaction number, a value date.
 _BANK_WORDS = lazy_regex(
     "对方(?:户名|账号|帐号|账户|行名|开户)|对手|交易(?:金额|流水|渠道|明细)|流水号"
     "|对账单|银行流水|账户明细|起息日"
 )
+# The heading "debit/credit flag", which decides even beside a bookkeeper's terms.
 _BANK_ONLY_WORDS = lazy_regex("借贷标[志识]")
+# Journal, subsidiary ledger, chronological register, account title and voucher type.
 _CASH_BOOK_WORDS = lazy_regex("日记账|明细账|序时|科目|凭证字")
 
 

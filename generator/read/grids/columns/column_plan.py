@@ -109,6 +109,7 @@ class BlockDraft:
         """Number duplicate headings, as in 第2个金额 (2nd amount), so that the clerk can map each one."""
         counts = Counter(label.text for label in self.labels)
         seen = Counter[str]()
+        # The numbered form of each duplicate heading, by column.
         self.twins: dict[int, HeadingLabel] = {}
         for label in (label for label in self.labels if counts[label.text] > 1):
             seen[label.text] += 1
@@ -116,6 +117,7 @@ class BlockDraft:
         answered = {
             index: twin for index, twin in self.twins.items() if self.vocabulary.answer(twin.text) is not None
         }
+        # A heading that no message may quote is mapped by its position, as in C列 (column C).
         if self.vocabulary.confirmed:
             for label in self.labels:
                 words = (label.upper, label.lower)
@@ -152,6 +154,7 @@ class BlockDraft:
         if self.span is None:
             return ""
         first, last = self.span
+        # The key is the number of months from the first month to the last.
         return {0: "月", 2: "季", 11: "年"}.get(12 * (last.year - first.year) + last.month - first.month, "")
 
     def labels_of(self, name: str | None) -> list[HeadingLabel]:

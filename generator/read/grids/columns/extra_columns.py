@@ -108,6 +108,7 @@ def is_about_persons(name: str) -> bool:
 
 def is_for_filing(name: str) -> bool:
     """Return whether a column is only for office use, such as a filing reference or who signed."""
+    # A heading that ends like a job title or a signature may have any prefix, so try each of its endings.
     starts = range(len(name)) if name.endswith(("人", "员", "主任", "书记", "会计", "签字")) else [0]
     return any(is_unshown_heading(name[start:]) or party_headed(name[start:]) for start in starts)
 
@@ -148,6 +149,7 @@ def is_one_off(word: str, name: str) -> bool:
         return False
     rest = word[first_difference:]
     other = name[first_difference:]
+    # In this order: an extra character, a transposition, a missing character and a wrong one.
     return other in (rest[1:], rest[1::-1] + rest[2:]) or other[1:] in (rest, rest[1:])
 
 

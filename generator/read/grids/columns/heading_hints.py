@@ -9,18 +9,24 @@ from generator.read.grids.columns.column_contents import ColumnCells, Figures
 from generator.read.grids.heading.header_rows import HeadingLabel
 
 PAID = lazy_regex("实发|实付|实领|实得|实补|实拨|实兑|实际(?:发|付|支付|领|兑|到|拨)|到手|到[账帐]|打卡|净发")
+# Due, applied for, approved or planned.
 DUE = lazy_regex("应发|应付|应补|应领|应得|应兑|应拨|申请|申报|核定|计划")
+# Deducted, returned, owed or withheld.
 DEDUCTED = lazy_regex("扣|抵|减|退|追回|代缴|代收|欠|未发|未付|个税|罚")
+# Paid in addition or in arrears.
 ADDED = lazy_regex("补发|加发|增发|追加|另")
+# The part of a debt that is repaid or written off, or the part that remains.
 REPAID = lazy_regex(
     "已[还付收偿交缴]|[归偿]还|还[款本]|收回|核销|减免|冲[减抵]|尚欠|未还|下欠|剩余|余额|结欠"
 )
 TOTAL = lazy_regex("合计|总|小计|共计")
+# An earlier period, or a cumulative sum.
 OTHER_TIME = lazy_regex("上年|去年|上期|上季|上月|往年|累计|全年|年初|以前|前期|历年")
 # A purchase price or the household's own contribution: not money that was paid out to the household.
 OWN_COST = lazy_regex(
     "自[付筹费缴交负担]|(?:个人|农户)(?:[缴交承负出]|部分)|投资|售价|价格|总价|造价|保费$|保险?金?额|购[置机买](?:金额|价)"
 )
+# One part of an amount: "of which", the share of one level of government, one month or one allowance.
 PART = lazy_regex(
     "其中|中央|[省市县镇乡]级?(?:财政|资金|配套|补)|财政|配套|[0-9一二三四五六七八九十]月|补贴|补助|津贴"
 )

@@ -50,13 +50,16 @@ from generator.read.grids.schema_roles import ROUND_COLUMN
 
 _YEAR = lazy_regex(r"([12]\d{3})年?")
 _ACCOUNT = lazy_regex("(?:会计|收支|总账|一级)?科目(?:名称)?")
+# Cash, bank or a bare account code, none of which is a category.
 _OWN_BOOK = lazy_regex("现金|银行|^[0-9.]+$")
+# The headings of the two columns into which a voucher number may be split.
 _VOUCHER_KIND = lazy_regex("(?:记账)?(?:凭证|凭单)?(?:字|种类|类别|类型|字别)")
 _VOUCHER_NUMBER = lazy_regex("(?:记账)?(?:凭证|凭单)?(?:号[数码]?|编号)")
 _TOWNSHIP_HEADING = lazy_regex(
     r"(?:所[在属])?(?:[县区市乡镇()/、]|街道办?|街)+(?:名称?|别)?|(?i:township|town|county)"
 )
 _TOWNSHIP = lazy_regex(".{1,8}(?:[县镇乡]|街道(?:办事处)?|苏木)")
+# A cell that gives a voucher's type, such as 记 (general), 收 (receipt) or 付 (payment).
 _KIND_OF_VOUCHER = lazy_regex("[记收付转现银]{1,2}字?|(?:记账|收款|付款|转账)(?:凭证)?")
 
 
@@ -116,6 +119,8 @@ def _plan_block(draft: BlockDraft, adviser: Adviser) -> TableBlock:
             villages = label.column
         else:
             draft.unplaced.append(label)
+    # A field that has a column of its own does not also take a part of a shared one, such as a contract's
+    # term.
     unshared = {column.field.name for column in draft.columns if not column.shared}
     draft.columns = [
         column for column in draft.columns if not column.shared or column.field.name not in unshared

@@ -27,7 +27,9 @@ from generator.read.grids.heading.header_rows import HeadingLabel, MappedColumn
 from generator.read.grids.heading.split_tables import has_own_heading
 from generator.read.grids.village_names import names_a_place, names_other_village
 
+# The field that each ambiguous heading may also mean: 备注 (remarks) or 类别 (category).
 _SECOND_MEANINGS = {"说明": "备注", "类型": "类别", "收支类型": "类别", "科目": "类别"}
+# The marks beside a balance: debit, credit and nil.
 _DIRECTIONS = frozenset(("借", "贷", "平"))
 
 

@@ -3,6 +3,10 @@
 A record has one quantity, but a sheet's rate may be for two, such as each person and each month. Such a rate
 is left out, and its amounts are kept or computed. ``draft`` is the column mapping in progress, and a *count*
 is a number of something in each row.
+
+For example, 400 yuan per person and month gives 2,400 yuan for 2 people and 3 months. ``per`` is the set of
+units that a rate is per: here 人 (person) and 月 (month). A schema calls the rate ``standard``, and the
+quantity's unit ``measure``.
 """
 
 from __future__ import annotations
@@ -203,6 +207,7 @@ def _is_one_for_each_row(draft: BlockDraft, unit: str) -> bool:
     if unit == "人":
         person = draft.in_role("person")
         return person is not None and not _OF_HOUSEHOLDS.search(person.text)
+    # Each row is one household (户) and one payment (次), for the length of the list's period.
     return unit in ("户", "次", draft.span_word)
 
 

@@ -1,6 +1,7 @@
 """Decides the unit of a table's quantities from their heading and the rate's. In doubt they have none.
 
-``draft`` is the column mapping in progress.
+``draft`` is the column mapping in progress. A schema calls the rate ``standard``, and the quantity's unit
+``measure``.
 """
 
 from __future__ import annotations

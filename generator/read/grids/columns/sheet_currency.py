@@ -1,4 +1,7 @@
-"""Compares the currency of a table's fields with each currency that the sheet states, wherever it does."""
+"""Compares the currency of a table's fields with each currency that the sheet states, wherever it does.
+
+A *sign* is any mention of a currency, such as $, USD or 美元.
+"""
 
 from __future__ import annotations
 

@@ -76,6 +76,8 @@ def settle_unit(
         _apply_to_own_columns(headings, plan)
     money = _money_columns(plan)
     mentions = _mentions(texts)
+    # A mention is a text that states a unit. ``general`` mentions apply to the whole table, and ``hinted``
+    # ones may be sums instead of units. An ``unbound`` column has no unit of its own.
     in_entries = [mention for mention in mentions if mention.is_in_entry]
     stated = [mention for mention in mentions if mention.row is not None and not mention.is_in_entry]
     general = [mention for mention in stated if not _apply_to_named_columns(mention, money, plan)]

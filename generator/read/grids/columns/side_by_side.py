@@ -13,6 +13,7 @@ from generator.read.grids.heading.header_rows import (
     split_blocks,
 )
 
+# Words for two aspects of one payment, such as collected by, guardian, account holder, due and paid.
 _OF_ONE_PAYMENT = lazy_regex("领|代|监护|户名|应|实|申")
 _NAME_ROLES = {"lead", "person"}
 _MONEY_ROLES = {"amount", "income", "expense"}
@@ -60,6 +61,8 @@ def _splits_at(labels: Sequence[HeadingLabel], roles: Sequence[str], index: int)
     if roles[index] not in _NAME_ROLES | _LEADING_ROLES or ("date" in left) != ("date" in right):
         return False
     if "person" not in left:
+        # Two ledgers both have dates, and both or neither has a balance. The left one must lack income or
+        # expense, or else it would be a whole ledger.
         return "date" in left and "balance" not in left ^ right and not {"income", "expense"} <= left
     # "Name, amount due, collected by, amount paid" is one table. A real second list has its own row numbers,
     # dates or groups, follows an empty column, or has exactly the same fields.

@@ -29,6 +29,7 @@ _MARKS = {
     "expense": re.compile("支[出取付]?|付[出款方]?|[出往][账帐]?|[转汇取]出|开支|减少?"),
 }
 _WORDS = {"income": "收入", "expense": "支出"}
+# Used in place of a side if the sign of each amount decides.
 _SIGNED = "signed"
 _REVERSAL = lazy_regex("冲|退|红字|更正|记错|多记")
 _SIGNS = {"income": 1, "expense": -1}
@@ -125,6 +126,7 @@ def place_amount(draft: BlockDraft) -> int | None:
     figures = draft.cells.figures(amount)
     marks = marks_in(draft, amount)
     # If every row says "debit" while the balance rises and falls, the mark describes the balance. Ignore it.
+    # This contains True if a balance moves as its amount's sign says, and False if one moves the other way.
     sign_agreements = {change * figures[row] > 0 for row, change in changes.items()}
     if marks and (len(set(marks[1].values())) > 1 or len(sign_agreements) < 2 or min(figures.values()) < 0):
         return _by_marks(draft, marks[0], marks[1], changes)
@@ -295,6 +297,7 @@ def _side_of_debit(
     The running balances decide first. Failing that, debit is an expense in a bank export. Otherwise use the
     clerk's answer, or ask for one.
     """
+    # A vote is True if the row shows that a debit raises the balance. The majority decides.
     votes = [
         (change > 0) == (marks[row] == DEBIT)
         for row, change in changes.items()

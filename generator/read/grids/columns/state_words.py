@@ -9,13 +9,16 @@ from generator.core.values.item import TableSchema
 from generator.read.formats.cells.meanings.payment_marks import HOUSEHOLD_REMARKS, STATUSES, MarkReader
 from generator.read.formats.cells.normalise_label import normalise_label
 
+# Verbs for the steps of a payment, such as issue, transfer, collect and review.
 _PAYING = "(?:发放|支付|打款|打卡|到[账帐]|领取|兑付|交易|入账|付款|转账|汇款|代发|拨付|结算|审核|处理)"
+# Verbs for granting an application, such as approve, agree and qualify.
 _GRANTING = "(?:批准?|准予|同意|通过|符合|合格|属实|认定|享受|纳入|救助|受理)"
 # In a title or a heading, these words say of all rows that the payment is still to come. 优待 is a benefit.
 PROPOSED = lazy_regex(
     rf"(?:拟|(?<![优接招])待|预计)(?:{_PAYING}|{_GRANTING}|[补资][贴助偿]|奖[补励]|[发付领补批])"
     "|(?i:proposed|provisional|pending|tobepaid)"
 )
+# A status that confirms the payment, such as 已发放 (paid), 成功 (successful) or a tick.
 DONE = lazy_regex(
     rf"(?:已经?)?{_PAYING}?(?:成功|完成|完毕|正常|通过|是|√|✓|有效)|已(?:{_PAYING}|[发付领审]|[记过复][账核])"
     rf"|(?:情况属实,?|已|拟)?(?:审[批核])?{_GRANTING}[^不未没待]*"
@@ -29,6 +32,7 @@ STATUS_HEADING = lazy_regex(
 FAILURE_HEADING = lazy_regex(
     "(?i:^void|^cancel)|作废|冲正|抹账|(?:失败|退回|未发放?|停发)原因|^[未没](?:领取?|发放?|到[账帐]|付)$"
 )
+# The status of a person, such as marriage, employment or health, which says nothing about a payment.
 PERSONAL_STATUS_HEADING = lazy_regex("婚姻|就业|健康|身体|参保|政治|户|居住|在校")
 # Words in a status or a remark that end an asset or a contract: sold, scrapped, written off, terminated.
 DISPOSED = "出售|[变拍]卖|报废|处置|核销|下账|解除|终止"

@@ -37,6 +37,7 @@ _OFFICE = lazy_regex(
     r"|(?:民主)?理财小组|民主监督小组|(?:股份)?经济合作社|监事会|理事会)(?:主任|组长|书记)?"
 )
 _CELL_END = "\t"
+# What may follow a signer: "(seal)", "(signature)" or a date.
 _SIGNED_ON = lazy_regex(r"[,;]?(?:\((?:[盖公签]章|签[字名])\))?(?:[0-9]{1,4}[年月./-][0-9年月日./-]+)?$")
 _TO = lazy_regex(r"[-—–~至到]+")
 
@@ -107,6 +108,7 @@ def _posting_days(text: str, year: int | None) -> tuple[date | None, date | None
         start = _day(text[: separator.start()], year)
         spans.append((start, _day(text[separator.end() :], start.year if start else year)))
     spans.insert(0, (_day(text, year), None))
+    # Prefer a range with both dates, then the first that has one.
     return next((span for span in spans if all(span)), max(spans, key=any))
 
 

@@ -22,11 +22,13 @@ from generator.read.formats.cells.normalise_label import (
 )
 from generator.read.formats.cells.units import unit_of_heading
 
+# The values of ``TableBlock.sides`` that are not column indexes.
 BY_SIGN = -1
 BY_CAPTION = -2
 _MIN_MATCHES = 2
 _MIN_SIMILARITY = 0.6
 _SEARCHED_ROWS = 60
+# A cell before the numbers in a row that numbers the columns: 栏次 (column), or a letter such as 甲 or A.
 _LETTER = lazy_regex(r"栏[次号目]?|列[次号]|\(?[甲乙丙丁戊己庚辛壬癸A-Za-z]\)?(?:=.+)?")
 # A column number in the row below the header. A minus is accepted because spreadsheets turn (1) into -1.
 _NUMBER = lazy_regex(r"[-(]?([0-9]{1,2})\)?栏?(?:\(?[=≥≤].+)?")
@@ -310,6 +312,7 @@ def heading_at(grid: Grid, row: int, depth: int) -> Heading | None:
     for column, texts in enumerate(zip(*_tiers(grid, row, depth), strict=True)):
         filled = [down for down, text in enumerate(texts) if text]
         if filled:
+            # The last filled cell is the lower text, and those above it are joined into the upper text.
             labels.append(HeadingLabel(column, "".join(texts[: filled[-1]]), texts[filled[-1]], filled[-1]))
     if depth > 1 and not any(label.upper for label in labels):
         return None
@@ -366,6 +369,7 @@ def _score(heading: Heading | None, vocabulary: Vocabulary) -> int:
     is_weak_match = matches < len(named) and 4 * matches < len(vocabulary.schema.columns_of(()))
     if matches <= _MIN_MATCHES and is_weak_match and not _is_all_answered(named, vocabulary):
         return 0
+    # Columns for the month (月) and the day (日) together count as one more match, for the date.
     return matches + ({"月", "日"} <= {normalise_label(label.lower) for label in heading.labels})
 
 

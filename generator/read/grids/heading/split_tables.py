@@ -97,6 +97,7 @@ def is_export(grid: Grid, table: SheetTable, schema: TableSchema) -> bool:
 def has_own_heading(grid: Grid, table: SheetTable, schema: TableSchema) -> bool:
     """Return whether a table has the schema's columns, in their order and under their names."""
     labels = tuple(row_texts(grid, table.heading.row))
+    # The three columns that name a payment's parties may follow those of the schema.
     labels = labels[:-3] if labels[-3:] == PARTY_COLUMNS else labels
     return labels == tuple(column.name for column in schema.columns_of(labels))
 

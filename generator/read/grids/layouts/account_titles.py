@@ -1,4 +1,8 @@
-"""Takes a ledger's categories from the accounts (科目) that its rows name, and keeps persons out of them."""
+"""Takes a ledger's categories from the accounts (科目) that its rows name, and keeps persons out of them.
+
+An account is *beside* the category if it has a column of its own. It is the *other side* if it is the contra
+account (对方科目), against which the cash or bank entry was booked.
+"""
 
 from __future__ import annotations
 

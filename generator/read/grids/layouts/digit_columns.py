@@ -13,6 +13,7 @@ from generator.read.formats.cells.normalise_label import normalise_label
 _PLACES = "千百十亿千百十万千百十元角分"
 _CAPITALS = str.maketrans("仟佰拾圆", "千百十元")
 _MIN_PLACES = 4
+# A row's digits, with _ for an empty cell. The groups are the sign, the yuan and the two decimals.
 _DIGITS = lazy_regex(r"_*(?:¥_*)?(-?)([0-9]+)([0-9]{2}|__)")
 
 

@@ -65,6 +65,7 @@ def restore_own_words(reading: TableReading, written: Grid, labels: Mapping[tupl
         for column in reading.plan.blocks[record.block].columns:
             label = labels.get((record.row, column.index))
             field = column.field
+            # The record still holds the translation, and that is not one of the field's standard values.
             if label and record.cells[field.name] == label.text not in field.constraints.get("enum", ()):
                 own_text = written.rows[record.row][column.index].text.strip()
                 record.cells[field.name] = _restored(own_text, label.text, field, reading.schema)

@@ -1,4 +1,7 @@
-"""Asks about an opening balance that is dated after other entries of its book."""
+"""Asks about an opening balance that is dated after other entries of its book.
+
+For example, a balance brought forward is dated 15 March, but its book has an entry of 3 March.
+"""
 
 from __future__ import annotations
 

@@ -32,6 +32,7 @@ from generator.read.grids.schema_roles import is_ledger
 from generator.read.grids.table_reading import TableReading
 
 _MINUS = lazy_regex("[-−－﹣–—△▲负()（）]")
+# Words for a refund or a correction. Ordinary words such as 冲洗 (rinse) and 退休 (retire) are excluded.
 _MONEY_BACK = lazy_regex("退[回还款费多]|返还|收回|更正|调减|^[冲退](?![洗水刷锋沟耕役休伍])")
 _CREDIT = "贷"
 _MARKS = frozenset(("借", _CREDIT, "平", ""))

@@ -110,6 +110,7 @@ def _distinctly_red_rows(grid: Grid, block: TableBlock, figures: Sequence[_Figur
     red_rows = set()
     for side in by_side.values():
         red = [figure for figure in side if figure.is_red]
+        # If a side has several amounts and all are red, the colour is only styling, unless all are reversals.
         is_colour = len(red) == len(side) > 1 and not all(figure.says_reversal for figure in red)
         red_rows |= set() if is_colour else {figure.row for figure in red}
     return red_rows

@@ -1,4 +1,7 @@
-"""Completes short dates (10.9, 10/12, 20日) where the table's period allows only one meaning."""
+"""Completes short dates (10.9, 10/12, 20日) where the table's period allows only one meaning.
+
+A *lost zero* is a trailing zero that a spreadsheet dropped: 10.20 (20 October) is shown as 10.2.
+"""
 
 from __future__ import annotations
 
@@ -23,6 +26,7 @@ from generator.read.grids.table_reading import TableReading
 _MONTH_AND_DAY = lazy_regex(r"([0-9]{1,2})([./-])([0-9]{1,2})[日号]?")
 # Matches a date with a two-digit year (26.10.9), or with the year last as in English locales (10/9/2026).
 _SHORT_YEAR = lazy_regex(r"([0-9]{1,2})([./-])([0-9]{1,2})\2([0-9]{4}|[0-9]{2}|[0-9])")
+# The positions of the year, the month and the day among a date's three numbers.
 _NAMED_ORDERS = {DAY_FIRST: (2, 1, 0), MONTH_FIRST: (2, 0, 1)}
 _TRAILING_ZERO_DAY = lazy_regex(r"[0-9]{1,2}\.[1-3]0")
 _LEADING_ZERO_DAY = lazy_regex(r"[0-9]{1,2}\.0[1-9]")

@@ -110,6 +110,7 @@ def _has_numbers_of_its_own(pairs: _Pairs, suspects: Sequence[int]) -> bool:
     if any(read_amount(pairs[row][1]) for row in pairs.keys() - suspects):
         return True
     numbers = [int(pairs[row][1][:3]) for row in suspects]
+    # A lone 001, or two consecutive numbers, look like the numbers of receipts.
     return numbers == [1] or any(second == first + 1 for first, second in pairwise(numbers))
 
 

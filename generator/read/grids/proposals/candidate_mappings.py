@@ -37,6 +37,8 @@ def candidate_mappings(
     """Yield the possible mappings, likeliest first. They respect the ``given`` answers."""
     plain = Vocabulary(schema)
     vocabulary = Vocabulary(schema, given.columns)
+    # ``public`` columns do not name people. ``unknown`` ones have neither a known heading nor an answer, and
+    # the ``free`` ones among those may take any role or be left out.
     public = [column for column in columns if not heads_people(column.heading, plain)]
     public = [column for column in public if vocabulary.answer(column.heading) not in PARTY_COLUMNS]
     answers = {

@@ -90,6 +90,7 @@ def _assignments(roles: Sequence[str], free: Sequence[FilledColumn], known: Role
 def _are_sides(roles: Roles) -> bool:
     """Return whether most rows fill only one of the two columns, as with money in and money out."""
     received, paid = (_filled_rows(roles[side]) for side in ("income", "expense"))
+    # At most a quarter of the rows may fill both.
     return 4 * len(received & paid) <= len(received | paid)
 
 

@@ -59,7 +59,9 @@ class Proposal:
     # The first row of the spreadsheet with an error that makes the totals unknown.
     unread_line: int | None = None
     may_publish_names: bool = False
+    # Whether a column that is read as amounts looks like reference numbers.
     counts_references: bool = False
+    # Whether a column that is read as amounts is only a part of another, as Net is of Gross.
     counts_a_part: bool = False
     is_mostly_refunds: bool = False
     # Whether no word for a side is in more than one row, so that the words may be anything.

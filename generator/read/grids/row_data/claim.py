@@ -45,5 +45,6 @@ def wrong_counts(claims: Sequence[Claim], rows: int) -> Iterator[CellFinding]:
         if claim.amount != rows:
             message_args: dict[str, Any] = {"stated": claim.amount, "counted": rows}
             location = answer_address(claim.sheet, claim.row, claim.column)
+            # Passing ``bool`` treats every text as personal, so that no cell is quoted.
             reporter = FindingFactory(claim.file, claim.sheet, bool)
             yield reporter.finding("sheet-households", claim.row, claim.column, cell=location, **message_args)

@@ -15,6 +15,7 @@ from generator.read.formats.cells.row_words import ANSWERS, Role, answer_word
 from generator.read.grids.heading.header_rows import TableBlock
 from generator.read.grids.row_data.figure_line import FigureLine, Likeness
 
+# The topic ("row") under which these answers are saved.
 _TOPIC = "行"
 _VARIABLE_TEXT = lazy_regex(
     r"[0-9]+(?:[-~至到.,、][0-9]+)*(?:年度?|月份?|[日号元人个份户次笔天名]|季度)?"

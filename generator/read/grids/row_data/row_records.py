@@ -191,6 +191,8 @@ class ReadContext:
     # Collects the result.
     reading: TableRows
     carried: dict[str, Decimal] = field(default_factory=dict)
+    # The side, "income" or "expense", of each section heading so far. The last one applies to the current
+    # row.
     captions: list[str] = field(default_factory=list)
     # The titles and notes that state a unit.
     unit_rows: Collection[int] = ()

@@ -24,7 +24,10 @@ from generator.read.grids.row_data.row_answers import RowAnswers
 from generator.read.grids.row_data.row_records import ReadContext
 from generator.read.grids.sums.balance_chain import follow_balances
 
+# Words of a bank statement. ``_BOOK`` has those of a cash book, and ``_OWN_TITLE`` those of a village's
+# notice.
 _BANK = lazy_regex("交易明细|对账单|账户明细|银行流水|户名|对方账[号户]|交易日期|交易时间|对手|附言|交易渠道")
+# An account title that ends in 收入 (income), 支出 (expense) or 费用 (costs), perhaps after its code.
 _ACCOUNT = lazy_regex(r"[\W\d_]*[^\W\d_]{2,5}(收入|支出|费用)(?![^\W\d_])")
 _OWN_TITLE = lazy_regex("收支|财务|公[开示布]|账目")
 _BOOK = lazy_regex("日记账|明细账|现金|凭证|科目")
@@ -55,6 +58,7 @@ def settle_sides(
     debit, credit = pair if pair[0].heading.startswith("借") else pair[::-1]
     # Each vote is positive to keep income and expense as mapped, negative to swap them, or 0 for no opinion.
     as_mapped, swapped = (len(follow_balances(lines, facts, sign).moving) for sign in (1, -1))
+    # The vote of any evidence for a cash book: it agrees with the mapping if debit is mapped to income.
     as_book = 1 if income is debit else -1
     words = _by_words(lines, context.schema)
     layout_vote = as_book * _by_layout(table, plan, reads_like_book=words == as_book)

@@ -111,6 +111,7 @@ class LooseFigures:
         labelled = [figure for figure in figures if figure.role in _CHECKED and not figure.is_in_words]
         has_labelled_cell = any(figure.is_cell and figure.label for figure in figures)
         is_beside = bool(self._sides) and not has_column_amounts and has_labelled_cell
+        # One labelled figure is enough, but a row with amounts in the table's columns needs two.
         if len(labelled) > has_column_amounts or (is_beside and len(figures) == 1 and not line.day):
             self._collect(line.row, figures, ask_if_unknown=True)
             self._note_unread(line.row)
@@ -158,6 +159,7 @@ class LooseFigures:
         readings: tuple[Amounts, ...] = tuple({name: figure.amount} for name in names)
         if self._sides:
             readings = total_readings(figure.label, readings[0], self._sides, is_mixed=True)
+        # The block -1 marks a total that comes from a title or a note.
         return FigureLine(row, -1, figure.column, figure.label, {}, readings, worded=Role.TOTAL)
 
 

@@ -64,7 +64,9 @@ from generator.read.grids.schema_roles import (
 
 _ZERO = Decimal(0)
 _HALF_CENT = Decimal("0.005")
+# A cell reference in a formula, such as C$12. The group is the column.
 _REFERENCE = lazy_regex(r"([A-Z]{1,3})\$?[0-9]+")
+# The characters that may number a label, as in Farm 1, Farm A or 农户甲.
 _NUMBERING = f"{digits}{ascii_letters}甲乙丙丁戊己庚辛壬癸"
 _ROLES = ("date", "voucher", "category", "group", "person", "lead", "balance", "account", "count")
 
@@ -367,6 +369,7 @@ class LineMaker:
         is_own = self._context.is_record and self._context.has_own_heading
         if not self._sides:
             needed = (record.cells[field.name] for field in schema.fields if is_needed(field, schema))
+            # The words for a total end in 计, as 合计 and 小计 do.
             return is_own and not line.label.endswith("计") and all(needed)
         if not category or category == schema.field_named(self._role["category"]).default:
             return False
@@ -451,6 +454,7 @@ class LineMaker:
             return Role.CLOSING
         if is_carried(word):
             return Role.CARRIED
+        # A cumulative sum (累计) can be checked only if it is that of this month, period, page or day.
         is_of_period = re.match("[本当][月期页日]", word) is not None
         return Role.OTHER if "累计" in word and not is_of_period else Role.TOTAL
 

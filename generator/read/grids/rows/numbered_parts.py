@@ -15,9 +15,11 @@ from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.row_words import Role
 from generator.read.grids.row_data.figure_line import FigureLine, Likeness
 
+# The start of a sub-item: ①, (1), 1), a., a bullet, or a dash before a word.
 _SUBITEM_MARK = lazy_regex(
     r"\s*(?:[①-⒇]|[(（][0-9]{1,2}[)）]|[0-9]{1,2}[)）]|[a-h][.、)）]|[·•]|[-—－]+\s*[^\W0-9])"
 )
+# A number such as 2.1 or 2-1. The group is the number of the row that it belongs to.
 _SUBNUMBER = lazy_regex(r"([^.-]+)[.-]0*[^0]")
 
 

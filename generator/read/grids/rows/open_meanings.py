@@ -24,9 +24,11 @@ from generator.read.grids.rows.make_lines import SheetRow
 from generator.read.grids.schema_roles import ledger_sides
 from generator.read.grids.sums.find_structure import Structure
 
+# Words that say a balance is negative, such as deficit, overspent and owed.
 _DEFICIT = lazy_regex("赤字|[超透]支|亏|倒挂|红字|负(?![责债担])|(?<![应未尚])欠|垫[支付]")
 _OF_THE_YEAR = lazy_regex("年初|[上去往]年|年[末底]")
 _NAMED_MONTH = lazy_regex("([0-9]{1,2})月")
+# A note that says what the figures are per or in, such as 金额为每人 (amounts are per person).
 _UNIT_STATEMENT = lazy_regex(
     r"(?:金额|面积|数量|[原价]值|价格?|数[额字据]|表[中内]|所列)(?:均|都|一律)?(?:[为是系指以按]|单位[:为是]?)"
     r"(?:[每一单]个?[人户]?[月亩台件套把]|[人户]均|月|季度?标准|标准|单[价件台个]|[分厘角万千百](?:计|为|$|[,;。)]))"
@@ -45,6 +47,7 @@ _BOILERPLATE = lazy_regex(
     "电话|联系|举报|监督|异议|疑[问义]|意见|反映|咨询|查[询阅看]|公[示开布告]|属实|无误|真实|一致|相符|审[核议]|[盖公签]章"
     "|签[字名]|一式|存档|一[卡折]通|社保卡|依据|根据|规定|^(?:填表|编制)?(?:[备附]?注|说明)$|^[0-9]+$"
 )
+# Signs that a note qualifies the table: an amount or a count, an exception, or a reference to its figures.
 _QUALIFIES = lazy_regex(
     "[0-9](?:元|万|行|户|人|笔)|[未另除]|不[含包计是在]|作废|暂|退|表[中内]|[以上][上述](?:各?[数金面]|所列)"
 )
@@ -133,6 +136,7 @@ def _is_earlier(label: str, first_day: str, *, has_gap: bool) -> bool:
         return False
     month = int(first_day[5:7])
     if named := _NAMED_MONTH.search(label):
+        # The label may name the month of the entries or the one before it, which for January is December.
         return int(named[1]) not in (month, (month - 2) % 12 + 1)
     return has_gap or (month > 1 and _OF_THE_YEAR.search(label) is not None)
 

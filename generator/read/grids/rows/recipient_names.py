@@ -20,6 +20,7 @@ _BETWEEN_NAMES = "·"
 def is_known_name(label: str) -> bool:
     """Return whether a label begins with a surname and is as short as a name, or is a masked name."""
     is_name = 1 < len(label) <= _LONGEST_NAME and label[:1] in SURNAMES and not is_place_name(label)
+    # A masked name is written as 张某 or 张*.
     return is_name or "某" in label or "*" in label
 
 

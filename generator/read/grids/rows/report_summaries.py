@@ -82,6 +82,7 @@ class Summaries:
         usual_word = stored_word("结余", "balance") if role is Role.CLOSING else stored_word("合计", "Total")
         # English labels were replaced by Chinese ones when the sheet was read, so translate them back.
         word = translate_message(shown_total(total_word(cells) or closing_word(cells)) or usual_word)
+        # A dropped row is not checked at all. The balance in a row of cumulative sums (累计) still is.
         is_dropped = role is Role.PART or (role is Role.OTHER and "累计" not in line.label)
         if not is_dropped:
             self._report_unread(sheet_row)

@@ -134,6 +134,7 @@ def _settle_block(
             _skip_text_row(context, sheet_row, block, loose, is_below=is_below, is_proved=is_proved)
             continue
         role = structure.roles.get(line, Role.ENTRY)
+        # The total of a page (页) only marks a page break, and does not divide the ledger.
         if facts.sides and role in _DIVIDING and "页" not in line.label:
             _note_divider(context, line, structure)
         if role is Role.TOTAL and (run := structure.totals.fitting.get(line)) and run.size:

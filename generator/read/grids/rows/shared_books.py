@@ -1,7 +1,8 @@
 """Finds the names in a ledger that are not books of their own, because they share another's balance.
 
 Such a name is a means of payment (微信), a typo, or a note on whom an entry concerns. A *series* is a row's
-cells in the columns that name its book.
+cells in the columns that name its book. Its *host* is the book whose balance it shares: if the rows marked
+微信 continue the balance of 现金 (cash), then 现金 is their host.
 """
 
 from __future__ import annotations
@@ -88,6 +89,7 @@ def _by_running_balance(rows: Sequence[FlowRow], opened: Collection[Series]) -> 
     """Return the series whose first balance continues that of another series, with that series."""
     hosts: dict[Series, Series] = {}
     balances: dict[Series, Decimal] = {}
+    # The book that last reached each balance.
     holders: dict[Decimal, Series] = {}
     broken = set()
     for row in rows:

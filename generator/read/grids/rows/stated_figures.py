@@ -15,6 +15,8 @@ from generator.read.formats.cells.numerals import read_sum
 from generator.read.formats.cells.row_words import Role, proposed_role
 
 _NUMBER = r"-?(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?:\.[0-9]+)?"
+# A label and its amount, as in 上月结余:43,210.80元. A number before a unit such as 月 or 户 is not an
+# amount.
 _LABEL_AND_AMOUNT = lazy_regex(
     rf"(?P<label>(?:[0-9]{{1,2}}月(?:[0-9]{{1,2}}日)?)?[^0-9,;。、\s]{{2,18}}?)(?:[0-9]+[笔户人名项][,、]?\s*)?"
     rf"[:为是\s]*(?P<total>[共合总]?计|共)?\s*¥?\s*(?P<amount>(?>{_NUMBER})\s*(?:万元|万|元)?)(?![年月日号页笔户人名张项亩份次%./-])"
@@ -25,9 +27,11 @@ _NUMBER_CONTINUES = lazy_regex(
     r"(?<=万)[0-9零一二两三四五六七八九半]|[千百亿多几kKwW]|余(?![额款])|[块,'][0-9]+(?![0-9]*[年月日号笔户人、])"
     r"|\((?:即|约|合|实际?)?¥?[0-9][0-9,.]*(?:万?元|万)?\)|(?<=元)[0-9][角毛]|(?<=[0-9]\s)[0-9]{3,4}(?![0-9年/-])"
 )
+# A word for a balance that is followed by a number, whether or not that number can be parsed.
 _BEFORE_FIGURE = lazy_regex(
     r"(?:结[余转存]|余额)[:为是\s¥]*(?=[-−(]?[0-9][0-9,.]*+(?![年月日号笔户/-])|[一二两三四五六七八九十]+[万千百])"
 )
+# Spaces between words, which are removed. A space next to a number is kept.
 _GAP = lazy_regex(r"(?<=[^0-9元万\s])\s+(?=[^0-9\s])")
 _IN_WORDS = lazy_regex(r"[壹贰叁肆伍陆柒捌玖拾][零壹贰叁肆伍陆柒捌玖拾佰仟万亿元圆角分整正]{2,}")
 _LABEL_SUFFIX = lazy_regex(r"(?:\([^()]*\)|[:为是¥]|人民币|小写|大写)+$")

@@ -41,6 +41,7 @@ def sheet_lines(reading: TableReading, vocabulary: Vocabulary) -> Iterator[State
     money = [column.index for column in reading.plan.columns if column.field.is_numeric]
     kinds = {row: role_of(grid.rows[row], grid.width, ()) for row in body if row_texts(grid, row)}
     filled = [row for row, kind in kinds.items() if kind is not RowKind.EXAMPLE]
+    # The rows without any amount.
     wordy = [row for row in filled if not any(figure_in(grid.rows[row][index]) for index in money)]
     feet = {row for row in wordy if is_foot_row(grid, row)}
     widest = max(grid.widths[table.heading.row :][: table.heading.depth], default=0)
@@ -78,11 +79,14 @@ class _Block:
         headed = side_named(" ".join(column.heading for column in self._block.columns), self._schema)
         tops = (reading.grid.rows[row][self._block.first :] for row in reading.table.title_rows[-1:])
         above = (kind_named(cell.text, self._schema) for cells in tops for cell in cells)
+        # ``_section`` is the kind of the current section. ``_headed`` is the side that a heading or title
+        # gives, or "".
         self._section = self._headed = headed or next((kind for kind in above if kind in SIDES), None) or ""
         self._entity = ""
         # If every row has balance columns, this keeps the first opening balance and the last closing balance.
         self.ends: dict[str, StatementLine] = {}
         self._has_entries = False
+        # The kinds of the rows since the last total of income or expense.
         self._listed: set[str] = set()
 
     def lines(self, row: int) -> Iterator[StatementLine]:
@@ -166,6 +170,7 @@ class _Block:
         if self._section not in SIDES:
             is_total = line.is_sum and self._section in self._listed
             return self._section if line.is_part or is_total else self._headed
+        # A Chinese label may name its side in the last two characters, as 其他支出 (other expenses) does.
         is_other = side_named(line.label[-2:], self._schema) not in ("", self._section)
         return "" if is_other and not self._headed else self._section
 

@@ -26,6 +26,7 @@ from generator.read.grids.heading.header_rows import (
 from generator.read.grids.heading.split_tables import SheetTable
 from generator.read.grids.statements.statement_lines import kind_named, side_named
 
+# The roles of the columns that hold a row's label.
 WORDS = ("kind", "lead")
 
 

@@ -22,6 +22,7 @@ from generator.read.grids.heading.row_kinds import caption_side
 KINDS = OPENING, INCOME, EXPENSE, CLOSING = "opening", "income", "expense", "closing"
 SIDES = (INCOME, EXPENSE)
 ACCOUNT = lazy_regex("现金|银行|存款|信用社")
+# The numbering before a label, such as 一、 or (2), and a leading 加: (plus) or 减: (less).
 OUTLINE = lazy_regex(r"^(?:[(（]?[一二三四五六七八九十\d]+(?:\.\d+)*[、.．)）\s]+)?(?:[加减][:：])?")
 _THIS_PERIOD = lazy_regex("^(?:[本当全]|第?[一二三四])?[月期季年]度?")
 
@@ -31,7 +32,8 @@ class StatementLine:
     """One amount in a financial statement.
 
     ``kind`` is one of KINDS, or "" while it is unknown. Rows with the same ``rank`` have the same style of
-    numbering and indentation, and so are at the same level.
+    numbering and indentation, and so are at the same level. A line that ``is_part`` breaks down the line
+    above it, and is not added to the total.
     """
 
     row: int

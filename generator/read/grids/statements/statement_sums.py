@@ -42,6 +42,7 @@ def settle_lines(
     opening, income, expense = (_total(kinds[kind]) for kind in KINDS[:3])
     net = income - expense
     closing = opening + income - expense
+    # An unclassified row with one of these amounts only repeats a result.
     repeats = {net, closing, opening + income}
     is_closed = bool(kinds[CLOSING])
     unclassified = [line for line in lines if not line.kind]
@@ -138,6 +139,7 @@ def _split_by_result(lines: Sequence[StatementLine]) -> None:
     """
     entries = [line for line in lines if not line.is_sum and not line.is_part and line.kind in ("", *SIDES)]
     opening, closing = ([line for line in lines if line.kind == kind] for kind in (OPENING, CLOSING))
+    # The entries add up to income plus expense, and the balance changes by income minus expense.
     income = (_added(entries) + _total(closing) - _total(opening)) / 2
     cuts = list(accumulate((entry.amount for entry in entries), initial=ZERO))
     if closing and income in cuts:

@@ -44,5 +44,7 @@ def _is_beyond_chance(search: LineSearch, last: list[FigureLine], amount: Decima
     if any(abs(line.sole_figure or 0) == amount for line in search.lines if line not in last):
         return False
     is_hinted = any(line.hint in (Role.CLOSING, Role.BALANCE) for line in last)
+    # Two of three signs are needed: a label like a balance, the period's last day, an amount that is not
+    # round.
     signs = (is_hinted, last[0].day == search.facts.last_day, amount % _ROUND_AMOUNT != 0)
     return sum(signs) > 1

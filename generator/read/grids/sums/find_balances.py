@@ -1,4 +1,8 @@
-"""Finds the rows of a ledger that are its opening or closing balance, and not transactions."""
+"""Finds the rows of a ledger that are its opening or closing balance, and not transactions.
+
+``LineSearch`` holds the state of the search, and defines *suspects*, *edges* and *unsettled* rows.
+``FigureLine`` describes a row's ``hint``, ``likeness`` and ``flow``.
+"""
 
 from __future__ import annotations
 
@@ -37,6 +41,7 @@ def _propose_opening(search: LineSearch, line: FigureLine, *, figure: Decimal, i
     """Weigh a row's amount, label and position as evidence that it is the opening balance."""
     known = search.facts.known_openings
     is_hinted = line.hint is Role.OPENING or (line.hint is Role.BALANCE and is_first)
+    # The row states no balance, or a balance that only repeats its amount.
     is_alone = line.balance in (None, line.figure)
     if figure in known and is_alone and (is_hinted or is_first or line in search.suspects):
         stands_out = not line.likeness and (is_first or search.is_odd(line))
@@ -81,6 +86,7 @@ def _doubt_leading(search: LineSearch) -> None:
         ):
             return
         is_first_day = line.day in ("", search.facts.first_day) and not search.is_plain_entry(line)
+        # The amount is within 10% of a previous closing balance, or of the sum of those balances.
         is_close = any(10 * abs(figure - balance) < balance for balance in known)
         is_all = line.balance is not None and not search.facts.closings
         may_be_missing_opening = not is_opened and (is_close or is_all)

@@ -1,4 +1,9 @@
-"""Finds total rows by arithmetic: their amount equals the sum of the rows next to them."""
+"""Finds total rows by arithmetic: their amount equals the sum of the rows next to them.
+
+A *run* is a range of consecutive data rows, and its *terms* are the rows that contribute to its sum.
+``LineSearch`` defines *suspects*, *edges* and *unsettled* rows. ``FigureLine`` describes a row's ``hint`` and
+``likeness``.
+"""
 
 from __future__ import annotations
 
@@ -120,6 +125,7 @@ def _propose_total(search: LineSearch, line: FigureLine, run: Run, labels: set[s
     # A total is never dated earlier than the rows that it adds up.
     is_early = bool(line.day) and any(term.day > line.day for term in terms)
     is_odd = search.is_odd(line)
+    # The row is at an end of the table, and adds up all the rows before it.
     is_whole = line in search.edges and run.start == 0
     if [term.label for term in terms] == [line.label]:
         # The row has the same label and amount as the previous one, so it is a repeated payment.

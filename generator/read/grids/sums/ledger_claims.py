@@ -78,6 +78,7 @@ class LedgerClaims:
         return self._accounts[series][-1].balance or _ZERO
 
     def _sum(self, series: Series, field: str) -> Decimal:
+        # The factors of income and expense. For a single side, the other's factor is 0.
         signs = {NET: (1, -1), GROSS: (1, 1)}.get(field) or tuple(int(field == side) for side in self._sides)
         total = _ZERO
         for sign, side in zip(signs, self._sides, strict=True):
@@ -129,6 +130,7 @@ class LedgerClaims:
             or self._matches_running_balance(claim)
         ):
             return
+        # Passing ``bool`` treats every text as personal, so that no cell is quoted.
         reporter = FindingFactory(claim.file, claim.sheet, bool)
         if claim.is_aside and not self._is_near(claim, scopes[0]):
             return

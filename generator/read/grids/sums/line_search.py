@@ -82,6 +82,7 @@ class LineSearch:
 
     def is_odd(self, line: FigureLine) -> bool:
         """Return whether a row lacks a date or row number that all clear data rows have."""
+        # No row other than this one is a bare data row.
         return line.is_bare and len(self._bare_entries) <= (line in self._bare_entries)
 
     def has_later_entry(self, line: FigureLine) -> bool:

@@ -1,4 +1,8 @@
-"""Flags the rows that match no sum, but look like a mistyped total or balance."""
+"""Flags the rows that match no sum, but look like a mistyped total or balance.
+
+``LineSearch`` defines *suspects*, *edges* and *unsettled* rows. ``FigureLine`` describes a row's ``hint`` and
+``likeness``.
+"""
 
 from __future__ import annotations
 
@@ -113,6 +117,7 @@ def _is_odd_edge(search: LineSearch, line: FigureLine, column: _Column, is_balan
         return is_balance or (is_large and is_close and column.largest <= _MAX_SHARE * others)
     if is_balance or not is_large:
         return is_balance
+    # The largest amount is within a sixth of the sum of the others.
     if 6 * abs(column.largest - others) <= others:
         return True
     # In a short list, one person is often paid as much as all the others, so size alone is weak evidence.

@@ -23,6 +23,7 @@ from generator.read.grids.row_data.figure_line import (
 )
 
 _ZERO = Decimal(0)
+# The key of the sum of the rows' ``slack``: how far rounding may move a total.
 _SLACK = "slack"
 # A position in the table: the number of entries before it, and their sums.
 _Checkpoint = tuple[int, tuple[Decimal, ...]]
@@ -70,6 +71,9 @@ class RunSums:
         self._indexes = {name: index for index, name in enumerate(self._names)}
         self._entries: list[FigureLine] = []
         self._current: _Checkpoint = (0, (_ZERO,) * len(self._names))
+        # Where a total's range may start: at the top, after the last opening balance (``_account``), after
+        # two totals in a row (``_level``), after the last total (``_section``), or where the group or the
+        # date last changed.
         self._top = self._account = self._level = self._section = self._group = self._day = self._current
         self._second = self._current
         self._before_each: list[_Checkpoint] = []
@@ -106,6 +110,7 @@ class RunSums:
         sides, figure = self._facts.sides, line.sole_figure
         if role in (Role.OPENING, Role.CLOSING) and sides and figure and line.figure:
             is_opening = role is Role.OPENING
+            # A total may count the opening balance as income, and the closing balance as an expense.
             self._extras[role] = {sides[not is_opening]: figure, NET: figure if is_opening else -figure}
         if role in (Role.OPENING, Role.CARRIED) and not self._entries and line.amounts:
             self._extras[Role.CARRIED] = line.amounts

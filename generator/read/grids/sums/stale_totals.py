@@ -58,6 +58,7 @@ def _count_terms(figure: Decimal, amounts: Sequence[Decimal]) -> int:
     counts = Counter(amounts)
     if gap in counts:
         return len(amounts) - 1
+    # Two amounts make up the gap. If each is half of it, that amount must occur twice.
     if any(counts[gap - amount] > (2 * amount == gap) for amount in counts):
         return len(amounts) - 2
     # The sum of all amounts is not stale, and the search for totals has already judged such a row.

@@ -92,6 +92,7 @@ def _other_words(statement: str) -> str:
 
 def _without_unlabelled_signer(clause: str) -> str:
     for before, words, after in _SIGNER.split(clause):
+        # The word list says whether the signer comes "after" these words or "before" them.
         place = _SIGNER.value_of(words)
         if place == "after":
             return before.strip()

@@ -22,6 +22,7 @@ from generator.read.grids.columns.column_plan import ColumnPlan
 from generator.read.grids.value_spellings import SPELLINGS
 
 Spellings = Mapping[tuple[str, str], str]
+# The labels body, entity, set of books, account holder, group and account.
 _NAMES_A_BOOK = lazy_regex("(?:单位|主体|账套|户名|组别|账户):")
 
 

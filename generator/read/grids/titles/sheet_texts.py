@@ -20,6 +20,7 @@ _OF_TIME = lazy_regex(f"(?:{_TIME}|[本此]表[为是系])$")
 _SCHEME = "(?:补贴|补助|资金)(?:项目|名称|类型|种类)"
 SCHEME_LABEL = lazy_regex(f"(?:{_SCHEME}|[本此]表[为是系])$")
 _LABEL = lazy_regex(r".*?[本此]表[为是系]|[^:]*:")
+# The gap before a further label in the same cell, as in "单位：青石村 期间：3月".
 NEXT_LABEL = lazy_regex(r"(?<=[^\s:：])[\s,，;；]+(?=[^\s:：,，;；]{2,10}[:：])")
 _NOTE = MeaningWords("note_label")
 _OWNER = MeaningWords("owner_label")
@@ -74,6 +75,7 @@ class SheetText(NamedTuple):
     @property
     def is_signature(self) -> bool:
         """Return whether the text names the table's owner, by a label or as a seal below the table."""
+        # A seal is written as (盖章) or (公章).
         is_seal = self.where is Where.LINE and not self.label and self.value.endswith("章)")
         return self.is_of_owner or is_seal
 

@@ -116,9 +116,10 @@ def meaning_objections(
 def unclear_objections(
     texts: Sequence[RecordText], item: DisclosureItem, slug: str, village: Village | None
 ) -> Iterator[TitleObjection]:
-    """Yield an objection for each text that may overturn a record of the four subjects in unknown words.
+    """Yield an objection for each text that may overturn its record in unknown words.
 
-    This is the last resort: ask it only about a record that has no other error.
+    This applies only to accounts, payments, elections and rules. It is the last resort: ask it only about a
+    record that has no other error.
     """
     meanings = _meanings_of(item, slug)
     if meanings is _OF_OTHER_TABLES:

@@ -58,6 +58,7 @@ def _names_other(clause: str, village: Village, slugs: Slugs) -> bool:
         if _names_chinese_place(before + kind, village):
             return True
         following = _latin_words(after)
+        # The name follows in "Village of Willow", and comes first in "Willow Village".
         names = following[1:2] if following[:1] == ["of"] else _latin_words(before)[-1:]
         if any(_is_other_name(name, kind, village) for name in names):
             return True

@@ -3,6 +3,8 @@
 What a note can say is endless, but its grammar is not: to overturn a record, it denies something or points at
 the record. Such a note is asked about, unless it is recognised as routine. A missing word then costs a
 question, and not a false figure.
+
+To *overturn* a record is to say that it is not what it seems, as "These payments were never made" does.
 """
 
 from __future__ import annotations

@@ -9,6 +9,7 @@ from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.units import SCALE, chinese_factors
 from generator.read.formats.money.stated_money import StatedMoney
 
+# An English statement of the unit, such as "Unit: thousands" or "amounts in thousands".
 _STATEMENT = lazy_regex(
     f"(?i)(?:units? ?: ?(?:in )?|(?:^|[(]|amounts |figures )in ){SCALE}(?![a-z0-9]|,[0-9])"
 )

@@ -217,8 +217,10 @@ def _check_totals(draft: BlockDraft, register: RegisterLines) -> None:
         # A total may include the opening balances.
         allowed = {*sums, _sum(register.debits, 0, row), _sum(register.credits, 0, row)}
         if register.marks is not None:
+            # The total of a single amount column may count both the debits and the credits.
             allowed |= {2 * amount for amount in allowed}
         starts.append(row)
+        # A cumulative total includes earlier periods, and cannot be checked.
         if "累计" in word:
             continue
         for label in register.amount_columns:

@@ -1,6 +1,9 @@
 """Reads the lines of a table that may be a voucher register, and groups them into vouchers.
 
 ``draft`` is the column mapping in progress.
+
+A heading with 对, as in 对方科目 (contra account), names the other side of an entry and not the line's own
+account.
 """
 
 from __future__ import annotations
