@@ -1,6 +1,8 @@
 """The languages of the audit site: Chinese at its top, and English below en/ if the county uses English.
 
 A county that uses English alone has English at the top, and its addresses below en/ lead there.
+
+An "edition" here is the whole site in one language, and not a version of village rules.
 """
 
 from __future__ import annotations

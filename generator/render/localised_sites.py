@@ -1,4 +1,8 @@
-"""Builds a site in each language of the county, from one check and one set of downloads."""
+"""Builds a site in each language of the county, from one check and one set of downloads.
+
+An "edition" is the site in one language. The main language is the first in the county's list, and its pages
+are at the top of the site; any other has a prefix such as "en/". ``SOURCE`` is simplified Chinese.
+"""
 
 from __future__ import annotations
 
@@ -92,6 +96,7 @@ def prefixed_group(page_group: CachedPageGroup, prefix: str) -> CachedPageGroup:
         for output in page_group.make():
             if isinstance(output, File):
                 yield output._replace(path=f"{prefix}{output.path}")
+            # A ``LazyPage`` is a pair: the page's address, and the function that renders it.
             elif output[0] not in UNTRANSLATED_PAGES:
                 yield f"{prefix}{output[0]}", partial(_prefixed_page, output[1], prefix)
 

@@ -156,6 +156,7 @@ class Renderer:
         self._prefix = ""
         self._environments: dict[str, jinja2.Environment] = {}
         self._templates: dict[tuple[str, str], jinja2.Template] = {}
+        # The renderers that take over when a custom template fails, by the theme that then remains.
         self._stand_ins: dict[CountyTheme, Renderer] = {}
 
     @property
@@ -179,6 +180,7 @@ class Renderer:
         if "view" in context:
             context.setdefault("neutral_view", context["view"])
         name = template if isinstance(template, str) else self.template_for(template)
+        # The added "." makes the folder look like a file, so that the link leads to the main language.
         data = relative_link_function(url, self._prefix)(f"{url}.").removesuffix(".") if self._prefix else ""
         try:
             return self._template(name).render(

@@ -1,4 +1,7 @@
-"""Turns a checked village into pages, files and a menu."""
+"""Turns a checked village into pages, files and a menu.
+
+A "set" of downloads is all of them in one language; see ``download_sets``.
+"""
 
 from __future__ import annotations
 

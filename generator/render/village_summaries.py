@@ -137,9 +137,10 @@ class NewestBooks(NamedTuple):
     is_partial: bool = False
     # A later period is held back.
     is_outdated: bool = False
-    # The village's own pages have a remark on these tables, other than on ``passing``.
+    # The village's own pages have a remark on these tables, other than on the money in ``passing``.
     has_remarks: bool = False
-    # Side, kind and 元 of what only passed through all the village's books, such as a loan.
+    # The money in all the village's books that was neither earned nor spent, such as a loan. Each entry has
+    # the side ("income" or "expense"), the category and the sum in 元.
     passing: Sequence[Sequence[str]] = ()
     # Whether ``income`` and ``expense`` are only money in and money out, as ``MoneySums`` decides.
     is_neutral: bool = False

@@ -1,4 +1,8 @@
-"""Says how an edition of rules was amended, and what an amendment changes."""
+"""Says how an edition of rules was amended, and what an amendment changes.
+
+An edition is one complete text of a village's rules. An amendment is a separate record that changes some of
+its articles.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Finds the tables and rows from which a declared answer is computed."""
+"""Finds the tables and rows from which a declared answer is computed.
+
+A "declared" answer is one that a schema defines under ``answers``. If its rule names a column as ``each``,
+there is one answer for every value in that column, and that value is the ``key`` of the answer's rows.
+"""
 
 from __future__ import annotations
 

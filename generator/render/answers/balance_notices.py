@@ -1,4 +1,8 @@
-"""The notices that every page prints beside a village's newest balance."""
+"""The notices that every page prints beside a village's newest balance.
+
+A "statement" is a summary of income and spending without single entries. A village "owes" a period if it must
+disclose that period.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Chooses the tables that a village's yearly sums count: its ledgers, or statements that cover more."""
+"""Chooses the tables that a village's yearly sums count: its ledgers, or statements that cover more.
+
+A ledger lists single entries, and a statement has only the sums of a period. For example, a quarter's
+statement is counted instead of the ledgers if only two of its three months have one.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Names the owner of a period's document, so that one group's plan is not taken for the village's."""
+"""Names the owner of a period's document, so that one group's plan is not taken for the village's.
+
+A "group" is a villagers' group (村民小组), a part of the village that may have its own money and plans.
+"""
 
 from __future__ import annotations
 

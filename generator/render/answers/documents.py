@@ -1,4 +1,7 @@
-"""What the fields of notices and meetings say: their days, their votes, and the records they change."""
+"""What the fields of notices and meetings say: their days, their votes, and the records they change.
+
+A document is a record with top-level fields (its "head") and lists (its "parts"), rather than one table.
+"""
 
 from __future__ import annotations
 
@@ -75,6 +78,7 @@ def changed_by(village_data: VillageData, document: Resource) -> list[Resource]:
     cell = head_cell(document, "changes") if is_public else None
     changed = []
     for name in split_cell(cell or ""):
+        # Each name is an item and a file, such as "notice/2026-03-05.yaml".
         item, _slash, file_name = name.partition("/")
         stem = file_name.partition(".")[0]
         for resource in village_data.items.get(item, ()):
@@ -90,6 +94,7 @@ def changes_of(village_data: VillageData, resource: Resource) -> list[Resource]:
         return []
     changing = []
     paths = [resource.path]
+    # ``paths`` grows during the loop, so that a change of a change is found too.
     for path in paths:
         further = [record for record in changes.get(path, ()) if record.path not in paths]
         changing += further

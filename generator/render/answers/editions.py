@@ -1,4 +1,8 @@
-"""Says which edition of a village's rules is in force."""
+"""Says which edition of a village's rules is in force.
+
+An edition is one complete text of the rules, such as that of 2026. An item with the cadence "standing" has
+such texts, which apply until they are replaced. ``subjects.rules.succession`` puts editions in order.
+"""
 
 from __future__ import annotations
 
@@ -39,6 +43,7 @@ from generator.subjects.rules.succession import (
     versions_of,
 )
 
+# The name of the answer that opens the page of an edition or an amendment.
 LEAD = "summary"
 
 
@@ -85,6 +90,7 @@ def _edition_status(village_data: VillageData, resource: Resource) -> EditionSta
     others = [record for record in series if record.path != resource.path]
     before = latest([record for record in others if precedes(record, resource) and not is_draft(record)])
     rivals = tuple(record for record in in_force if record.path != resource.path)
+    # ``rivals`` is ``in_force`` without this edition, so it is shorter only if this edition is in force.
     is_in_force = len(rivals) < len(in_force)
     newer = [] if is_in_force else latest([record for record in effective if precedes(resource, record)])
     former = before[0] if len(before) == 1 else None
@@ -295,6 +301,7 @@ def _has_begun(village_data: VillageData, resource: Resource) -> bool:
 
 
 def _sized(village_data: VillageData, edition: EditionStatus) -> str:
+    # For example, "the 2026 edition (12 articles)".
     name = edition_name(village_data, edition.resource)
     count = edition.amended.article_count
     if count is None:

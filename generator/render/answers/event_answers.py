@@ -1,4 +1,7 @@
-"""Lists an item's events. Nothing proves that two are not about the same money, so none are added up."""
+"""Lists an item's events. Nothing proves that two are not about the same money, so none are added up.
+
+An "event" is a record of an item that is disclosed whenever something happens, rather than every period.
+"""
 
 from __future__ import annotations
 
@@ -61,6 +64,7 @@ def events_answer(
 
 
 def _matter(event: Resource) -> str:
+    # What an event was about: the first few different names of its rows.
     table = event.table
     name = table.schema.name_of("lead")
     rows = Rows(table.schema, [(table, index) for index in range(len(table))])

@@ -1,4 +1,8 @@
-"""The text shown instead of a list of persons outside its display period."""
+"""The text shown instead of a list of persons outside its display period.
+
+A list is "closed" while only its totals may be published; see ``public_table``. The "register" is the
+village's publications.csv, which says when each record was posted.
+"""
 
 from __future__ import annotations
 

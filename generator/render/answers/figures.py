@@ -1,6 +1,10 @@
 """Chooses the rows that a declared sentence is about, and computes its figures from them.
 
 A figure that the cells do not prove is None, and the sentence that needs it is left out.
+
+A schema's sentence has placeholders such as ``{金额:sum}``: a column (here "amount"), and an operation on its
+cells. Columns are found by their role: "standard" is a rate, "quantity" is what the rate is multiplied by,
+and "measure" is the row's unit, such as a month.
 """
 
 from __future__ import annotations
@@ -62,6 +66,7 @@ class Rows:
     def chosen(self, choice: RowChoice, year: int) -> Rows:
         """Return the rows that meet the conditions of ``choice`` in a record of ``year``."""
         rows = self
+        # A sentence for "one" row needs exactly one, and a sentence for "several" needs any other number.
         if choice.number not in ("", EACH_ROW) and (len(self.rows) == 1) != (choice.number == "one"):
             return Rows(self.schema, ())
         for name, words in choice.where.items():
@@ -223,7 +228,7 @@ def _cell(rows: Rows, field: Field, value: Any, blank: int = 0) -> Figure | None
     if isinstance(value, date):
         return Figure(day(value))
     if not field.is_numeric:
-        # A sentence names a row's unit in the singular, as in "per month".
+        # A sentence names a row's unit in the singular, as in "per month", so ask for its form after "1".
         text = translate_term(value, "1") if field.role == "measure" else format_cell(field, value)
         return Figure(" ".join(text.split()).rstrip("。"))
     if field.unit:

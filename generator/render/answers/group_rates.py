@@ -1,4 +1,7 @@
-"""The rates of a plan's groups, and whether the rate in its header is only their average."""
+"""The rates of a plan's groups, and whether the rate in its header is only their average.
+
+A plan says how money is shared out, such as a dividend for each share. Its groups are villagers' groups.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Offers the guides to search, as answers whose source is the law."""
+"""Offers the guides to search, as answers whose source is the law.
+
+A guide explains a right or a procedure, such as how to appeal, and cites articles of the statutes.
+"""
 
 from __future__ import annotations
 

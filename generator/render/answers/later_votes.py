@@ -12,6 +12,7 @@ from generator.subjects.elections.role_rows import head_of
 
 _ELECTION = "election"
 _ROSTER = "roster"
+# "The recall did not pass."
 _FAILED_RECALL = "罢免未通过"
 
 
@@ -56,6 +57,7 @@ def _cells(vote: Resource, role: str) -> set[object]:
 
 
 def _changes(vote: Resource) -> bool:
+    # A vote may change who holds office unless it concerns another body, or has only failed recalls.
     if vote.is_held_back:
         return True
     return not may_elect_other_body(vote) and _cells(vote, "outcome") != {_FAILED_RECALL}

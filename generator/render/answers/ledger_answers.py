@@ -1,4 +1,9 @@
-"""Computes the answers about one period of a ledger: its income and expense, largest payments and balance."""
+"""Computes the answers about one period of a ledger: its income and expense, largest payments and balance.
+
+An "entity" or "owner" is a body with its own money, such as the village or one of its groups. A "carried"
+account is missing from the period's tables, but its last balance still counts (see ``idle_books``).
+``sums.choose`` picks the second wording if some money has no standard category (see ``money_sums``).
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Lists what a ledger spent, each payment with the address of its row."""
+"""Lists what a ledger spent, each payment with the address of its row.
+
+"Passing" money is neither earned nor spent, such as a loan. Sums are "neutral" if they count all money in and
+out, because some of it has no standard category; see ``money_sums``.
+"""
 
 from __future__ import annotations
 
@@ -25,10 +29,11 @@ from generator.render.parts.number_text import YUAN, day_beside
 from generator.subjects.finance.ledger_file import LedgerFile
 from generator.subjects.finance.rows import EntryKind, LedgerEntry, Row
 
-# What villagers mean by a large payment: 过万.
+# What villagers mean by a large payment: 过万 ("over ten thousand").
 LARGE = Decimal(10_000)
-# The categories that say nothing of an entry.
+# The categories that say nothing of an entry: "other income" and "other spending".
 _CATCH_ALL = ("其他收入", "其他支出")
+# The column "resolution", which names the meeting that approved a project or a contract.
 _DECISION = "决议"
 _AMOUNT = attrgetter("amount")
 

@@ -1,4 +1,9 @@
-"""Adds up published ledgers, and words the answers about one span of time."""
+"""Adds up published ledgers, and words the answers about one span of time.
+
+An "entity" is a body with its own money, and a "side" is "income" or "expense". ``sums.choose`` picks its
+second wording if some money has no standard category (see ``money_sums``). The translation context
+"unclassified" marks such a wording where only the Chinese differs.
+"""
 
 from __future__ import annotations
 
@@ -249,5 +254,6 @@ class LedgerWording:
 
 
 def with_shares(answer: Answer, shares: Mapping[str, Decimal]) -> Answer:
+    # Add a sentence that divides the answer's sum among the entities, if there are several.
     parts = {entity: money_text(value) for entity, value in shares.items() if value}
     return answer._replace(details=(*answer.details, *shares_of(answer.heading, parts)))

@@ -11,7 +11,8 @@ from generator.privacy.detectors.normalise import plain_text
 from generator.read.formats.cells.find_names import find_names
 from generator.render.answers.answer import Answer
 
-# 付 is a surname too, and 保洁 could be a given name.
+# 付保洁费 means "paid for cleaning", but 付 ("pay") is a surname too, and 保洁 ("cleaning") could be a given
+# name. The same goes for 保安 ("security").
 _PAYS_A_JOB = re.compile("^付(?=保洁[员费工人]|保安[员费])")
 _UNMASKED_PRIVACIES = ("", "public")
 

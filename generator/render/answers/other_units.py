@@ -1,4 +1,7 @@
-"""Keeps a sum of money where some rows are counted in another unit, such as 户 or 笔, and names those."""
+"""Keeps a sum of money where some rows are counted in another unit, such as 户 or 笔, and names those.
+
+For example, a table may give some rows in 元 and others in 户 (households) or 笔 (transactions).
+"""
 
 from __future__ import annotations
 
@@ -10,6 +13,7 @@ from generator.read.formats.cells.units import money_factor
 from generator.render.answers.figures import Rows, figure_of
 from generator.render.answers.named_persons import lists_persons, names_somebody
 
+# The roles of the columns of money that do not say what a row is worth: a rate, and money paid by others.
 _NO_WORTH = ("standard", "off_books")
 _MOST_NAMED = 2
 

@@ -1,4 +1,7 @@
-"""Fits an answer to the page that it opens."""
+"""Fits an answer to the page that it opens.
+
+A "card" is the box that shows an answer. A "closed" list of persons shows only its totals.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +12,7 @@ from generator.render.data.village_data import VillageData
 
 def card_of(answer: Answer | None) -> Answer | None:
     """Return ``answer`` as a page's card. A row count gets no card, and a closed list's card no question."""
+    # The name of an answer about an earlier record ends in "@" and that record's period.
     if answer is None or answer.name.partition("@")[0] == ROWS:
         return None
     return answer._replace(asked=()) if answer.name == CLOSED else answer

@@ -1,4 +1,8 @@
-"""What is said without a declared answer: a number of rows, a closed list's totals, a nil declaration."""
+"""What is said without a declared answer: a number of rows, a closed list's totals, a nil declaration.
+
+A list of persons is "closed" while only its totals may be published. A nil declaration is a line in the
+village's register which says that a period had nothing to report.
+"""
 
 from __future__ import annotations
 
@@ -166,6 +170,7 @@ def standard_words(standard: Mapping[str, Decimal], schema: TableSchema | None =
         figure = in_unit(exact_amount(paid), unit)
         if measure:
             wording = _("the rate is {standard} per {measure}")
+            # The "1" selects the unit's singular, as in "per month".
             phrases.append(wording.format(measure=translate_term(measure, "1"), standard=figure))
         else:
             phrases.append(_("the rate is {standard}").format(standard=figure))

@@ -1,4 +1,7 @@
-"""Recognises a post under its other names: 村支书 is 党支部书记, and one of the posts of 书记兼主任."""
+"""Recognises a post under its other names: 村支书 is 党支部书记, and one of the posts of 书记兼主任.
+
+村支书 and 党支部书记 both mean the Party branch secretary, and 书记兼主任 is "secretary and chair".
+"""
 
 from __future__ import annotations
 
@@ -8,6 +11,7 @@ from generator.core.values.answer_rule import AnswerRule
 from generator.core.values.item import DisclosureItem
 from generator.render.parts.synonyms import in_plain_words
 
+# What separates the posts of one person: 兼 or 兼任 ("and also"), a list comma, a slash or a bracket.
 _JOINS = re.compile("兼任?|[、/（(）)]")
 
 

@@ -1,4 +1,9 @@
-"""Whose money paid for a project, as far as fields and stated links prove it."""
+"""Whose money paid for a project, as far as fields and stated links prove it.
+
+A "fund" is money that was granted for a set purpose. Projects and funds are "things" (see ``thing_finder``):
+``own`` are the rows that define one, and ``others`` the rows that cite it. The role "off_books" marks money
+that another body paid directly, and which is therefore not in the village's ledger.
+"""
 
 from __future__ import annotations
 
@@ -21,10 +26,12 @@ from generator.subjects.finance.rows import LedgerEntry
 PROJECTS = "projects"
 FUNDING = "funding"
 _FUNDS = "special_funds"
-# These columns have no role. Roles are in the logged digests, so adding one would log a correction.
+# The columns "source of funds", "designated purpose" and "source". They have no role: roles are in the logged
+# digests, so adding one would log a correction.
 _STATED_SOURCE = "资金来源"
 _PURPOSE = "指定用途"
 _GIVER = "来源"
+# What follows a project's name in a search: "where is its money from", "who paid", "source of funds".
 _ASKED = ("的钱是哪来的", "是谁出的钱", "资金来源")
 
 

@@ -20,6 +20,7 @@ from generator.render.parts.number_text import day
 from generator.subjects.finance.citations import ITEM_OF
 from generator.subjects.finance.rows import Row
 
+# The columns "agreed payment date" and "agreed date".
 _DUE = ("约定付款日", "约定日")
 
 
@@ -80,6 +81,7 @@ def with_remainders(village_data: VillageData, resource: Resource) -> Table:
     schema = table.schema
     remainders = (schema.name_of("balance"), *(schema.row.named("remaining") if schema.row else ()))
     public = {field.name for field in schema.fields if not field.privacy}
+    # A ``Sums`` rule says that the column ``is_`` equals the columns ``of`` minus the columns ``less``.
     for rule in resource.item.rules(Sums):
         if rule.part or rule.where or rule.is_ not in remainders or {rule.is_, *rule.of, *rule.less} - public:
             continue

@@ -1,4 +1,7 @@
-"""Finds the answers whose figure any later payment may change, and the date on which the figure applies."""
+"""Finds the answers whose figure any later payment may change, and the date on which the figure applies.
+
+A "posting" is a line of the village's register, which records that a table was put up, and may have a note.
+"""
 
 from __future__ import annotations
 
@@ -13,8 +16,11 @@ from generator.core.values.resource import Publication, RegisterKind, Resource, 
 from generator.read.formats.cells.units import money_factor
 from generator.render.data.village_data import VillageData
 
-# The headings of what is paid, used or left so far.
+# The headings of what is paid, used or left so far, such as 累计已付 ("paid to date"), 未收 ("not yet
+# received") and 结余 ("balance").
 _SO_FAR = re.compile("^(?:累计|本年)?(?:已|未[付收])|^结[存余]$")
+# "As of" a date, as in 截至2026年6月30日; the year is optional. Spaces are removed before both patterns
+# apply.
 _AS_OF = re.compile(r"截[至止]到?(?:(\d{4})年)?(\d\d?)月(\d\d?)[日号]")
 _AS_OF_IN_ENGLISH = lazy_regex(r"(?i)as(?:of|at)(\d{4})-(\d\d)-(\d\d)")
 
@@ -85,6 +91,7 @@ def _named_day(posting: Publication, resource: Resource) -> date | None:
         month = int(match[2])
         day = int(match[3])
         with suppress(ValueError):
+            # Without a year, a month after that of the posting belongs to the year before.
             named = date(int(match[1] or posted.year - (month > posted.month)), month, day)
             return named if resource.period.start <= named <= posted else None
     return None

@@ -1,4 +1,7 @@
-"""A village's subsidy schemes as pages see them: their addresses, and their totals in words."""
+"""A village's subsidy schemes as pages see them: their addresses, and their totals in words.
+
+A scheme is one kind of subsidy, and a batch is one payment of it; see ``subjects.subsidies``.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,9 @@
 """A statement's built-in answers, for the rules of its schema that have no sentences.
 
 A statement's total rows may include loans, so the figures and their words come from ``MoneySums``.
+
+A statement is a table with the sums of a period, rather than single entries. A "side" is "income" or
+"expense".
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""The statement on all of a year's subsidies: each scheme's total, and their sum where that is certain."""
+"""The statement on all of a year's subsidies: each scheme's total, and their sum where that is certain.
+
+A "statement" here is an ``Answer`` with a short form for the home page, and not a financial statement. A
+scheme is one kind of subsidy, and a batch is one payment of it.
+"""
 
 from __future__ import annotations
 

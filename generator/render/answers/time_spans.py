@@ -1,4 +1,9 @@
-"""Says which time and which tables an answer rests on, and which it leaves out."""
+"""Says which time and which tables an answer rests on, and which it leaves out.
+
+A period's table may be split into several files, such as a cash book and a bank book. Each is then a "part",
+and has a ``position`` from 1. A file's "slug" is what follows the period in its name. ``Resource.strand``
+separates the tables that repeat each other, such as a year's totals and those of its quarters.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +22,7 @@ from generator.subjects.finance.coverage import Coverage
 from generator.subjects.rules.edition import read_edition
 
 _MONTHS = 12
-# Where ledgers are missing, a year's bill is made from this item's statements.
+# Where ledgers are missing, a year's page (its "bill") is made from this item's summary statements.
 STATEMENTS = "finance_summary"
 DEBTS = "debts"
 
@@ -53,7 +58,7 @@ def counted_once(resources: Sequence[Resource]) -> list[Resource]:
 
 
 def months_text(months: Iterable[int]) -> str:
-    """Return months with their gaps: 1 至 3 月、7 月."""
+    """Return months with their gaps, such as "January–March, July"."""
     runs: list[list[int]] = []
     for month in sorted(months):
         if runs and runs[-1][1] == month - 1:

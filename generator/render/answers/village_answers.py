@@ -5,6 +5,9 @@ A ledger's answers are named ``month``, ``largest`` and ``balance``; those of it
 several entities each has ``entity_income/<entity>``, ``entity_spending/…`` and ``entity_balance/…``. Where
 answers of several records stand together, the names of all but the newest end in "@" and their period.
 Several events are listed in ``events``.
+
+A "lead" is the first answer of a record or an item, which opens its page. A "thing" is a subject with its own
+page, such as a project. A "nil declaration" says that a period had nothing to report.
 """
 
 from __future__ import annotations
@@ -349,6 +352,7 @@ def _of_each(village_data: VillageData, current: list[Resource]) -> Iterator[Ans
     if events is not None:
         yield _with_later(village_data, current[0], events)
     for position, resource in enumerate(current):
+        # The slice skips the record's lead if the list of events has replaced it.
         for answer in resource_answers(village_data, resource)[events is not None :]:
             if not (answer.name == "balance" and _is_ledger(village_data, resource)):
                 yield _with_later(
@@ -377,6 +381,7 @@ def _with_notices(village_data: VillageData, newest: Resource, balance: Answer) 
 
 
 def _dated(answer: Answer, stem: str) -> Answer:
+    # Make the answer's name unique by adding its record or period, as in "balance@2026-03".
     return answer._replace(name=f"{answer.name}@{stem}")
 
 
@@ -418,6 +423,7 @@ def _earlier_ledgers(village_data: VillageData, item_name: str) -> Iterator[Answ
     years = list(dict.fromkeys(resource.period.end.year for resource in ledgers))
     for age, year in enumerate(years[1:], 1):
         for answer in _of_year(village_data, item_name, year):
+            # Only the answers about one category or entity have a "/" in their name.
             if age < _DETAILED_YEARS or "/" not in answer.name:
                 yield _dated(answer, str(year))
 

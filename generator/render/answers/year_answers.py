@@ -1,4 +1,8 @@
-"""Computes a year's answers from its ledgers: totals, categories, entities and large payments."""
+"""Computes a year's answers from its ledgers: totals, categories, entities and large payments.
+
+An "entity" is a body with its own money, such as the village or one of its groups. ``sums.choose`` picks its
+second wording if some money has no standard category; see ``money_sums``.
+"""
 
 from __future__ import annotations
 
@@ -90,6 +94,7 @@ def year_remarks(
     summed = (resource.period for resource in stated if village_data.is_whole(resource))
     gaps = list(year_gaps(village_data, counted, held, summed))
     if held:
+        # The first of ``gaps`` names the held-back tables, which ``uncounted_remark`` does too.
         return [uncounted_remark(village_data, counted, held), *doubts, *gaps[1:]]
     return [*doubts, *gaps]
 

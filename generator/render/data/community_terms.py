@@ -1,4 +1,8 @@
-"""Replaces the schemas' terms with everyday ones: a community is not a village, and nobody says 组级集体."""
+"""Replaces the schemas' terms with everyday ones: a community is not a village, and nobody says 组级集体.
+
+组级集体 ("group-level collective") is the accounting term for what people call a villagers' or residents'
+group.
+"""
 
 from __future__ import annotations
 
@@ -7,6 +11,7 @@ from contextlib import AbstractContextManager
 from generator.core.language.translate import use_terms
 from generator.render.data.village_data import VillageData
 
+# A village's words for its rules, officers, committee and itself, and those of an urban community.
 _WORDS = {
     "村规民约": "居民公约",
     "村组干部": "社区干部",

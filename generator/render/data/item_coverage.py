@@ -27,6 +27,7 @@ def coverage_of(village_data: VillageData, item: str, tables: Sequence[Resource]
     """
     package = village_data.checked_village.package
     unread = [table.period for table in package.skipped if table.item == item and table.period]
+    # A nil line of the register declares that a period had nothing to report.
     stems = (read_stem(line.stem) for line in nil_lines(package, item))
     declared = {
         (period, slug)

@@ -1,4 +1,9 @@
-"""Totals income, expense and balance for each accounting entity separately."""
+"""Totals income, expense and balance for each accounting entity separately.
+
+A "money table" is any table with a balance check: a ledger of entries, or a statement of sums. A "side" is
+"income" or "expense". An "idle" book is an account that a period's files leave out, but whose last balance
+still counts; see ``idle_books``.
+"""
 
 from __future__ import annotations
 

@@ -76,6 +76,7 @@ def _masks_of(table: Table) -> Iterator[tuple[str, str]]:
 
 def _parts_of(name: str) -> Iterator[str]:
     """Yield the parts by which a neighbour may call a person: each word, and a Chinese given name."""
+    # The first pattern matches a run of letters in any script, and the second only Chinese characters.
     for word in re.findall(r"[^\W\d_]+", name):
         parts = [word]
         if re.fullmatch(r"[\u4e00-\u9fff]+", word):

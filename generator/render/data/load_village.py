@@ -59,6 +59,7 @@ def load_village(
     package, stored = records
     versions, timeline = history
     checked_village, corrections = checked or check_with_corrections(package, config, as_of, timeline)
+    # These records have a newer file with errors, so the site keeps the version that it last showed.
     if kept := [resource for resource in checked_village.package.resources if resource.waiting]:
         versions, timeline = until_shown(history, kept)
         find_receipt = partial(look_up, store_of(config.settings))

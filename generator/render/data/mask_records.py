@@ -133,6 +133,7 @@ class _VillageMasker:
         is_masked = table is not resource.table or any(
             parts[name] is not resource.parts[name] for name in parts
         )
+        # A YAML comment, which begins with "#", is in no cell but is in the download.
         if content and (is_masked or (resource.item.is_document and b"#" in content)):
             offices = self._offices_for(decode_or_none(content) or "")
             content = masked_file(resource.path, content, is_allowed, offices) or None
@@ -184,11 +185,13 @@ class _VillageMasker:
 
     def _line(self, line: Publication, is_allowed: IsAllowed, *, is_of_list: bool) -> Publication:
         note = without_any_name(line.note) if is_of_list and line.note else line.note
+        # 说明 is the register's column for the note.
         if note != line.note and not is_allowed("说明", LISTED_NAME):
             line = replace(line, note=note)
         texts = [line.prepared_by, line.reviewed_by, line.location, line.note, line.receipts]
         if not may_need_mask("\n".join(texts)):
             return line
+        # The register's headings for these five texts.
         cells = list(zip(("编制", "审核", "地点", "说明", "票据"), texts, strict=True))
         prepared, reviewed, place, note, receipts = self._cells(cells, is_allowed)
         return replace(

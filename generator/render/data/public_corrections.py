@@ -1,4 +1,8 @@
-"""Decides which former cells are public. Pages and downloads must take a correction's rows from here."""
+"""Decides which former cells are public. Pages and downloads must take a correction's rows from here.
+
+A correction's ``changes`` are its edited rows, and ``gone`` are the rows of a record that was withdrawn. A
+"successor" is a record that took the withdrawn one's place.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,9 @@
 """Decides what a list of persons may show on a given day.
 
 A list is "on display" during its public notice period; it is "closed" when only totals may be published.
+
+A list's "commitment" is the public file with its totals and its hash. A list ``is_forgotten`` once it has
+expired and only that file remains.
 """
 
 from __future__ import annotations

@@ -2,6 +2,9 @@
 
 To compare a date with today's, use ``has_come`` or ``is_past``, which note when the page must next be
 rebuilt.
+
+An item is a kind of record, and a ``Resource`` is one record. An "obligation" is one period of one item that
+the village should disclose. The "register" is the village's publications.csv.
 """
 
 from __future__ import annotations

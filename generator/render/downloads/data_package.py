@@ -1,4 +1,8 @@
-"""Publishes a village's records as CSV files with schemas, which stock Data Package tools can check."""
+"""Publishes a village's records as CSV files with schemas, which stock Data Package tools can check.
+
+A "set" is all downloads in one language; see ``download_sets``. A document has top-level fields and lists
+("parts"), and each of these becomes a CSV file.
+"""
 
 from __future__ import annotations
 
@@ -233,6 +237,7 @@ def word_files(village_data: VillageData) -> list[File]:
                 if field:
                     shown |= {(item.name, field.name, word) for word in table.texts.get(name, ())}
     catalogue = village_data.config.catalogue
+    # The first three fields of a line are its item, its column and the village's word.
     lines = [line for line in package.words if line[:3] in shown and is_usable(line, catalogue)]
     if not lines:
         return []
@@ -308,6 +313,7 @@ def _resource_properties(name: str, file: File, title: str) -> dict[str, object]
 
 def entry_line(described: Mapping[str, object], schema: str) -> str:
     """Return a resource of a package as its line of JSON: its properties, then its ``schema`` (JSON)."""
+    # The slice removes the closing brace, so that one more key can follow.
     return f'{_JSON.encode(described)[:-1]}, "schema": {schema}}}'
 
 

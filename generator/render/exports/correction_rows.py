@@ -1,4 +1,8 @@
-"""Produces a village's corrections cell by cell, and the versions of the rows that they changed."""
+"""Produces a village's corrections cell by cell, and the versions of the rows that they changed.
+
+A row's "life" is the series of its versions across a record's corrections. A "part" is one list of a
+document, and is "" for a table's own rows.
+"""
 
 from __future__ import annotations
 
@@ -182,6 +186,7 @@ def _versions(
     is_original = bool(edits) and edits[0][0].kind != "added"
     if is_original:
         for name, old in values.items():
+            # The cells are the columns "version" to "correction" of the table ``row_versions``.
             yield 1, None, "original", *_named_cell(table, name, old), int(name in numeric), None
     for version, (edit, cells) in enumerate(edits, 2 if is_original else 1):
         causes = {cell.column: number for number, cell in cells.items()}

@@ -1,4 +1,9 @@
-"""Defines the tables of an export, with their columns, keys and references."""
+"""Defines the tables of an export, with their columns, keys and references.
+
+The export's own columns are defined under their Chinese headings, which ``Names`` translates for an English
+export. The keys are made of 村标识 or 标识 (the village's slug), 项目 (item), 期间 (period), 分表 (the file's
+slug), 行号 (line) and 序号 (serial number).
+"""
 
 from __future__ import annotations
 

@@ -112,6 +112,7 @@ def _in_fen(column: ExportColumn, suffix: str) -> str:
     is_unknown = f"{quoted(column.name)} IS NULL"
     if column.places == MOST_DECIMALS:
         # A rate with a fraction of a fen has no value in whole fen.
+        # The pattern matches a digit other than 0 after the second decimal place, as in 1.005.
         is_unknown = f"{quoted(column.name)} GLOB '*.??*[1-9]*'"
     fen = f"CASE WHEN {is_unknown} THEN NULL ELSE {amount} END"
     return f"{quoted(column.name + suffix)} INTEGER GENERATED ALWAYS AS ({fen}) VIRTUAL"

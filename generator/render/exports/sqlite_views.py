@@ -63,6 +63,9 @@ _SUBSIDY_LISTS = f"""
 SELECT village, period, slug, title, recipients, CAST(amount AS NUMERIC) AS amount, scheme, kind
 FROM {LIST_TOTALS}
 """  # noqa: S608
+# The placeholders are columns of the table of corrections, and are replaced by their headings in the export's
+# language: 项目 is the item, 原来 the old value, 现在 the new one, 原因 the reason, 村标识 the village and
+# 序号 the serial number.
 _CHANGES = """
 SELECT v.village, c.{项目} AS item, v.period, v.slug, v.row_id, v.version, v.since AS date, v.change, v.field,
   c.{原来} AS old, c.{现在} AS new,

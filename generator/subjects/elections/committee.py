@@ -2,6 +2,10 @@
 
 A vote affects only the posts that its record mentions. Posts are compared by their standard names, and "" is
 an unstated post.
+
+A "vote" is one record of an election, a by-election or a recall. A general election replaces the whole
+committee. Seats are counted by post in a ``Counter``, whose ``|`` takes the larger count and whose ``-``
+stops at zero.
 """
 
 from __future__ import annotations
@@ -138,6 +142,8 @@ def _turnover(team: Team, vote: Election) -> _Turnover:
         name = holder.winner.name
         post = holder.winner.post.standard
         if name in departed or post in vacated:
+            # True adds one seat. A holder who may already have been replaced leaves no certain vacancy,
+            # unless the record says that they left.
             vacancies[post] += holder.is_current or name in departed
             if name not in elected:
                 left.append(holder)

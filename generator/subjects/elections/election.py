@@ -94,6 +94,7 @@ class Round(NamedTuple):
         """Return the turnout with two decimals, rounded half up; "" if it is unknown."""
         if self.voted is None or not self.registered:
             return ""
+        # This is 10,000 × voted ÷ registered + ½, rounded down, in integers.
         hundredths = (20_000 * self.voted + self.registered) // (2 * self.registered)
         return f"{hundredths // 100}.{hundredths % 100:02}"
 
@@ -288,6 +289,7 @@ class Election:
         if self.kind:
             return self.kind == GENERAL_ELECTION
         posts = {candidate.post.standard for candidate in self.candidates} - {""}
+        # A full slate has candidates for the chair and for at least one other post.
         return GENERAL_ELECTION in self.title and posts > {CHAIR}
 
     @property

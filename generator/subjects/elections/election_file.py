@@ -25,6 +25,10 @@ class ElectionForm(NamedTuple):
     """A schema's names for the parts of an election, and its words. A part without a name is not read.
 
     ``first`` names the first round; with None, every round counts as one. ``chairs`` are names for the chair.
+
+    ``rounds``, ``seats``, ``results`` and ``recalls`` name lists of the document. ``elected`` and ``passed``
+    are the outcomes of a winner and of a successful recall, and ``representatives`` is the word for a
+    petition by representatives.
     """
 
     rounds: str = ""

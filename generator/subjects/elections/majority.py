@@ -7,6 +7,8 @@ from typing import NamedTuple
 
 from generator.core.config.catalogue.statutes import StatuteArticle
 
+# The keys of statute articles in ``Statutes``. There may be one for each version of a law, and the date of a
+# vote decides which applies. "VC" keys are for villages, and "RC" keys for urban communities.
 Keys = tuple[str, ...]
 
 

@@ -1,4 +1,8 @@
-"""Reads a document's top-level fields and rows by the roles of their columns."""
+"""Reads a document's top-level fields and rows by the roles of their columns.
+
+A role is a schema's fixed English name for what a column means, such as "votes". A "part" is one of a
+document's lists.
+"""
 
 from __future__ import annotations
 

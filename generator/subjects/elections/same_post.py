@@ -22,6 +22,8 @@ class PostNames:
         """Return True unless the statute or one of the votes lists the two posts side by side."""
         pair = {_general_name(first), _general_name(second)}
         shorter, longer = sorted((first.casefold(), second.casefold()), key=len)
+        # A longer name may only qualify the shorter one. The chair is exempt, because "deputy chair" ends in
+        # "chair" and is another post.
         if len(pair) == 1 or (CHAIR not in pair and longer.endswith(shorter)):
             return True
         return not any(pair <= posts for posts in self._distinct)

@@ -69,6 +69,7 @@ class LedgerSeries(NamedTuple):
             income, expense, balance = (
                 [column[row] for row in rows] for column in (self.income, self.expense, self.balance)
             )
+            # Each row's expected balance is the previous row's, plus its own income, minus its own expense.
             computed = list(map(sub, map(add, balance, income[1:]), expense[1:]))
             if computed == balance[1:]:
                 continue

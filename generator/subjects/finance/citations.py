@@ -11,6 +11,7 @@ from typing import NamedTuple
 from generator.core.language.languages import ENGLISH
 from generator.core.system.lazy_regex import lazy_regex
 
+# The item that each word of a reference points to. ``ENGLISH_WORDS`` translates the words.
 ITEM_OF = {
     "合同": "contracts",
     "项目": "projects",
@@ -36,6 +37,7 @@ _STANDARD_WORDS = {english: word for word, english in ENGLISH_WORDS.items()}
 _LEADING_WORD = lazy_regex(rf"{'|'.join(ENGLISH_WORDS)}|(?ai:{'|'.join(_STANDARD_WORDS)})(?=[: ])")
 # English prose has brackets such as "(project manager)", so an English citation's keys must have a digit.
 _NUMBERED_KEY = r"[A-Za-z-]*+[0-9][A-Za-z0-9-]*+"
+# Two or more keys, separated by a comma or by 和 or 及 ("and"), as in X01、X02.
 _KEYS = lazy_regex("[A-Za-z0-9-]++(?: *[、，,和及] *[A-Za-z0-9-]++)+")
 _SEPARATOR = lazy_regex("[;,、\n]")
 

@@ -1,4 +1,8 @@
-"""Matches accounts that vanished with the new accounts that replace them, for checks and for pages."""
+"""Matches accounts that vanished with the new accounts that replace them, for checks and for pages.
+
+An account is named by several cells, such as (committee, cash). ``closed`` has the last balances of the
+accounts that vanished, and ``opened`` the opening balances of the new ones.
+"""
 
 from __future__ import annotations
 
@@ -23,6 +27,7 @@ def continued_books(closed: _Balances, opened: _Balances, unnamed: Sequence[str]
     """
     if not closed or not opened:
         return
+    # The accounts with a placeholder in their name, each of which may stand for several named accounts.
     wholes = [key for key in (*closed, *opened) if set(key[1]).intersection(unnamed)]
     fitting = [(_parts(whole, closed, unnamed), _parts(whole, opened, unnamed)) for whole in wholes]
     # An unnamed account may have been split into all the new accounts, or only into those of one accounting

@@ -3,6 +3,9 @@
 A book is *idle*, and its balance is carried, as long as no record suggests that its money is now in another
 book. Once one does, the book stays out of the total until a file lists it again. Leaving money out is the
 safer mistake, because pages name what they omit.
+
+For example, a fixed deposit that has no entries in May still counts in May's balance, unless another account
+received about that sum. A "receipt" here is an entry of money in, and not a voucher.
 """
 
 from __future__ import annotations

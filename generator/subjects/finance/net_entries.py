@@ -11,7 +11,9 @@ from generator.read.formats.cells.plain_text import plain
 from generator.subjects.finance.citations import VOUCHER, Ref, bracketed_refs, names_voucher, read_refs
 from generator.subjects.finance.rows import LedgerEntry, Reversal
 
+# The month before a voucher's number, such as 2026-07 or 2026年7月.
 _MONTH = lazy_regex(r"(20\d\d)[-./年](\d\d?)月?\s*")
+# Leading zeros and punctuation, so that 记-008 and 记8 are the same voucher.
 _PADDING = lazy_regex(r"(?<!\d)0+(?=\d)|\W")
 _REACH = timedelta(366)
 

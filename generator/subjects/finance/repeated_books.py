@@ -31,6 +31,7 @@ def repeats(first: BookFigures, other: BookFigures) -> bool:
     is_one_account = _may_be_one_account(first.book.account, other.book.account)
     shared = (first.entries & other.entries).total()
     fewest = min(first.entries.total(), other.entries.total())
+    # ``2 * shared > fewest`` means that more than half of the shorter book's entries are in both.
     if first.opening and first.opening == other.opening:
         return 2 * shared > fewest or (is_one_account and not fewest)
     # Two accounts with balances of their own may be charged the same fees on the same dates.
@@ -46,6 +47,8 @@ def _may_be_one_owner(first: Owner, other: Owner) -> bool:
 
 
 def _may_be_one_account(first: MoneyAccount, other: MoneyAccount) -> bool:
+    # A kind's ``value`` is its standard word, such as that for a bank, which may mean any account of the
+    # kind.
     if AccountKind.UNKNOWN in (first.kind, other.kind) or first == other:
         return True
     return first.kind is other.kind and first.kind.value in (first.name, other.name)

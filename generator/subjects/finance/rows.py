@@ -15,6 +15,7 @@ from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 from generator.subjects.finance.books import Book
 
+# The column "remarks".
 _NOTE = "备注"
 _NUMBER = (Decimal, int)
 # How to compute an empty cell of a contract: the operation, its two columns, and a column that prevents it if

@@ -1,4 +1,8 @@
-"""Adds up the entries of a ledger, and defines what each total includes."""
+"""Adds up the entries of a ledger, and defines what each total includes.
+
+"Passing" money is neither earned nor spent, such as a loan. The mappings called ``passing`` have its sums by
+side, owner and category, where a side is "income" or "expense". An owner is also called an entity.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Finds the transfers that left one account and reached none, or the other way round."""
+"""Finds the transfers that left one account and reached none, or the other way round.
+
+A transfer has two "halves": the payment from one account, and the receipt in another.
+"""
 
 from __future__ import annotations
 

@@ -192,6 +192,7 @@ def _balance_after(
     successions = list(continued_books(closed, opened, unnamed))
     replaced = {key for old, _new in successions for key in old}
     successors = {key for _old, new in successions for key in new}
+    # Every other listed account succeeds itself, or nothing if it is new.
     successions += [([key] if key in earlier else [], [key]) for key in present if key not in successors]
 
     changes = []

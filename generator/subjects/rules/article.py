@@ -41,6 +41,7 @@ class Article(NamedTuple):
         """Return the number as pages show it in the current language; "" for an unnumbered passage."""
         if self.written_label or not self.is_numbered:
             return self.written_label
+        # The slice takes the numeral out of the Chinese label: 三 from 第三条.
         return _("Article {number}").format(numeral=usual_label(self.number)[1:-1], number=self.number)
 
     @property

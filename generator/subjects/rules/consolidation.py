@@ -1,4 +1,7 @@
-"""Applies amendments to an edition of rules, and keeps the history of each article."""
+"""Applies amendments to an edition of rules, and keeps the history of each article.
+
+"Prose" is any row of an amendment that is not an unambiguous change of one article, and so is not applied.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 
 A batch has no names. Of a list it holds only what the list's public commitment holds, so it is the same after
 the list has expired, and on a computer without the private repository.
+
+A list's "commitment" is the public file with its totals and its hash. A "committed total" is something else:
+one scheme's sum in a public table of totals. ``listed`` maps the slug of each known scheme to its name.
 """
 
 from __future__ import annotations
@@ -25,6 +28,7 @@ from generator.read.tables.row_doubts import has_no_reliable_sum
 
 LISTS = "subsidy"
 TOTALS = "subsidy_totals"
+# The mu, a unit of land area.
 MU = "亩"
 _YUAN = "元"
 # The columns in which a table of totals says, as free text, when or for which period it paid.
@@ -186,6 +190,7 @@ def _committed_totals(resource: Resource, listed: Mapping[str, str]) -> Iterator
     names = table.texts.get(table.schema.name_of("lead") or "", [""] * len(table))
     rows_by_scheme: dict[str, list[int]] = {}
     for row, name in enumerate(names):
+        # A row that begins with 其中 ("of which") is part of another row's sum.
         if not name.startswith(OF_WHICH):
             rows_by_scheme.setdefault(scheme_key(name, listed), []).append(row)
     money = _money_column(resource)
@@ -227,5 +232,6 @@ def _round_number(label: str) -> int | None:
     numbers = re.findall(r"\d+|[一二三四五六七八九十]+", label)
     if len(numbers) != 1:
         return None
+    # ``read_sum`` reads amounts of money, so a Chinese numeral gets the unit 元.
     number = numbers[0] if numbers[0].isdigit() else read_sum(f"{numbers[0]}元")
     return None if number is None else int(number)

@@ -1,4 +1,8 @@
-"""A subsidy scheme: its batches, and what they add up to in a month, a quarter or a year."""
+"""A subsidy scheme: its batches, and what they add up to in a month, a quarter or a year.
+
+A batch is either a list of recipients or a "committed total", which is the scheme's sum in a public table of
+totals. Both may report the same money. A "recovery" is money that was taken back.
+"""
 
 from __future__ import annotations
 

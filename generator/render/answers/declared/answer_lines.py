@@ -1,4 +1,8 @@
-"""The lines below a declared answer, and their links."""
+"""The lines below a declared answer, and their links.
+
+The rows are grouped by the column ``by``, and each group is one line, such as a creditor with the sum owed. A
+line's "standing" says why its rows are not in force, for example because a contract has expired.
+"""
 
 from __future__ import annotations
 
@@ -46,6 +50,7 @@ class AnswerLines:
             groups.sort(key=_largest_first)
         things = self._resource.item.things
         most = len(groups) if things is not None and things.key == rule.by else _MOST_LINES
+        # A single further line takes no more room than "1 others" would.
         shown = groups if len(groups) <= most + 1 else groups[:most]
         for group, figure in shown:
             notes = [*self._figures.phrases(rule.notes, group), self._figures.own_note(group)]

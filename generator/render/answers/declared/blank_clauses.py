@@ -1,4 +1,8 @@
-"""Edits a sentence clause by clause, so that it survives a blank cell and a card repeats no figure."""
+"""Edits a sentence clause by clause, so that it survives a blank cell and a card repeats no figure.
+
+A "wording" is a schema's sentence with its placeholders. A "card" shows an answer's main figure under a
+heading, so the sentence beside that figure omits the clause that has it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Computes the answers that an item declares, for one of its records."""
+"""Computes the answers that an item declares, for one of its records.
+
+The package's docstring explains rules, wordings and ``each``.
+"""
 
 from __future__ import annotations
 
@@ -38,17 +41,20 @@ from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import join_phrases, labelled, qualified
 from generator.subjects.subsidies.batch import TOTALS
 
-# A body of the village, such as its committee, without the village's name.
+# A body of the village without the village's name, such as 村委会 (the committee), 党支部 (the Party branch),
+# 股份经济合作社 (the cooperative) or 第三村民小组 (the third villagers' group).
 _BODY = lazy_regex(
     r"本?(?:村|社区)?(?:[村居]民?委员?会?|两委|(?:[村组]级?)?集体(?:经济(?:组织)?)?|党?总?支部"
     r"|(?:集体)?(?:股份)?(?:经济(?:合作|联合)社|经联社)|股份合作社"
     r"|(?:第?[\d一二三四五六七八九十]+(?:村民)?小?组|村民小组)(?:集体)?)$"
 )
-# The words that mean the whole village, or all things of one kind.
+# The words that mean the whole village, or all things of one kind, such as 本村 ("this village"), 农户
+# ("households") or 工程 ("works").
 _GENERAL = lazy_regex(
     r"[本全我咱]?(?:村[里上]?|社区|大队)|我们|公家|别人|人家|外[面头边]|其[他它余]|村民|农户|群众|个人"
     r"|(?:村|村?集体)?(?:干部|工程|项目|资金|资产|土地|合同|补[贴助偿]|工资|[借贷欠]款|债务?|往来款)"
 )
+# "Of which". A sentence that begins so already says that it counts only some of the rows.
 _AMONG_THEM = "其中"
 _OF_ALL_ROWS = ("sum", "largest", "smallest")
 

@@ -1,4 +1,8 @@
-"""Computes the figures that a rule's wording names, from the rows that it chooses."""
+"""Computes the figures that a rule's wording names, from the rows that it chooses.
+
+The package's docstring explains rules, wordings and ``each``. A "span" is the time that a figure covers, in
+words.
+"""
 
 from __future__ import annotations
 
@@ -37,6 +41,7 @@ from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import day, month_day, qualified
 
 ROW = stored_word("条", "entries")
+# The column "remarks".
 _NOTE = "备注"
 
 
@@ -95,6 +100,7 @@ class RuleFigures:
         ]
 
     def filled(self, wording: str, rows: Rows, choice: RowChoice) -> str | None:
+        # The result is None if the rows do not give a figure for every placeholder.
         parts = []
         for words, name, operation, noun_forms in pieces_with_nouns(wording):
             parts.append(words)

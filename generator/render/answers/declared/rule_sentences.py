@@ -1,4 +1,9 @@
-"""Fills in a rule's sentences, each only as far as its rows prove it."""
+"""Fills in a rule's sentences, each only as far as its rows prove it.
+
+A sentence has the wording ``say``, and may have the wording ``none`` for when no row matches. ``rows.unsure``
+counts the rows that a blank cell kept from being chosen. A "span" is the time that a sentence covers, in
+words.
+"""
 
 from __future__ import annotations
 

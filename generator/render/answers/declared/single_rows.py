@@ -56,7 +56,10 @@ def _cell_with_role(row: Rows, role: str) -> Any:
 
 
 def told_apart(rows: Rows, column: str, things: ThingRule) -> str | None:
-    """Return the names of things, each with its number if its table has another of that name."""
+    """Return the names of things, each with its number if its table has another of that name.
+
+    "Things" are subjects with a page of their own, such as two projects that are both called "Road repair".
+    """
     names = []
     tables = {id(table): table for table, _index in rows.rows}
     counts = Counter(name for table in tables.values() for name in table.texts[column])

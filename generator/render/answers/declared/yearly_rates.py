@@ -13,6 +13,7 @@ from generator.render.answers.time_spans import files_of, series_of
 
 _A_YEAR = timedelta(days=365)
 _MOST_OF_A_YEAR = 9  # months
+# A clause with a placeholder such as {标准:yearly}, from the comma or semicolon before it.
 _YEARLY_CLAUSE = lazy_regex(r"[，,；;][^，,；;。]*\{[^{}]*:yearly\}[^，,；;。.]*")
 
 
@@ -29,6 +30,8 @@ def as_far_as_paid(figures: RuleFigures, wording: str, rows: Rows, choice: RowCh
 
 
 def _is_steady(figures: RuleFigures, column: str, rows: Rows, choice: RowChoice) -> bool:
+    # Steady means that each comparable table of the last twelve months paid for all of its months, that the
+    # recent ones paid the current rate, and that together they cover at least ``_MOST_OF_A_YEAR`` months.
     village = figures.village
     resource = figures.resource
     now = figures.resource.period

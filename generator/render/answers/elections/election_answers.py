@@ -1,4 +1,9 @@
-"""What the votes say in one sentence: on the home page, as a page's lead, and in search."""
+"""What the votes say in one sentence: on the home page, as a page's lead, and in search.
+
+A "vote" is one record of an election, a by-election or a recall, and a "poll" is one of its rounds. A
+``Team`` is the committee after one or more votes. The "roster" is the separate item that lists the village's
+officers.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +35,8 @@ from generator.subjects.elections.committee import Holder, Team, team_after, win
 from generator.subjects.elections.election import Election, Round
 
 ELECTED = "elected"
-# Everyday wordings by answer. Older schemas declare answers of these names, which know of one record only.
+# The Chinese questions that search matches, by the name of their answer. Older schemas declare answers of
+# these names, which know of one record only.
 ASKED = {
     ELECTED: (
         "谁当选了",
@@ -42,7 +48,7 @@ ASKED = {
         "村委会成员有谁",
     ),
     "votes": ("得了多少票", "各人得了几票", "谁的票最多"),
-    # The brackets rank these behind the roster's answer.
+    # The brackets ("according to the election result") rank these behind the roster's answer.
     "head": ("主任是谁（据选举结果）", "主任叫什么名字（据选举结果）", "谁当选主任"),
     "term": (
         "下次选举是哪天",

@@ -1,4 +1,7 @@
-"""An election in sentences, for custom templates."""
+"""An election in sentences, for custom templates.
+
+A "poll" is one round of voting, and a "race" is the contest for one post in a round.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The doubts that accompany any figure which is taken from the batches of subsidy schemes."""
+"""The doubts that accompany any figure which is taken from the batches of subsidy schemes.
+
+A batch is one payment of one scheme. A list's "commitment" is the public file with its totals and its hash,
+which remains after the names are removed.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Says which books a balance includes although its period does not list them, and when they were reported."""
+"""Says which books a balance includes although its period does not list them, and when they were reported.
+
+A book is one owner's money in one account. It is "carried" if the balance still counts its last figure, as
+with a fixed deposit that had no entries; see ``idle_books``. A ``series`` is the cells that name a book.
+"""
 
 from __future__ import annotations
 

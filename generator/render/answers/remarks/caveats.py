@@ -1,6 +1,9 @@
 """Why the tables that an answer rests on may be incomplete, or count something twice.
 
 An answer with a caveat makes no comparison. If rows may be missing, it never says that something is absent.
+
+An "entity" or "owner" is a body with its own money, and a "book" is its money in one account. A book that a
+period's tables leave out is either "carried" at its last balance or omitted; see ``VillageBalance``.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""The doubt that a table of subsidy totals and the lists of the same scheme state different sums."""
+"""The doubt that a table of subsidy totals and the lists of the same scheme state different sums.
+
+A "committed" total is a row of the public table of totals, as opposed to the sum of the lists of recipients.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Says which rows are not in force today: those that have not begun, have expired, or were ended."""
+"""Says which rows are not in force today: those that have not begun, have expired, or were ended.
+
+The schema's ``InForce`` rule names the columns with a row's ``first`` and ``last`` day, and the states that
+mean it has ``ended``. A contract whose last day has passed is an example.
+"""
 
 from __future__ import annotations
 
@@ -88,6 +92,7 @@ def not_yet_remark(first: date) -> str:
 
 def _last_day(rule: InForce) -> str:
     """Return the name of the end date for use in a sentence, where a heading such as 任期止 would not fit."""
+    # A heading that ends in 日 ("day") reads as the name of a date.
     return translate_term(rule.last) if rule.last.endswith("日") else _("end date")
 
 

@@ -1,4 +1,8 @@
-"""Says which accounts a balance does not count, because the ledger of its period leaves them out."""
+"""Says which accounts a balance does not count, because the ledger of its period leaves them out.
+
+A ``Series`` is the cells that name an account, such as its owner and "cash". A table is "itemised" if each
+row has its own opening and closing balance, as in a table of debts.
+"""
 
 from __future__ import annotations
 

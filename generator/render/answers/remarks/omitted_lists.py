@@ -1,4 +1,8 @@
-"""Names the lists of recipients that a total of subsidies does not add."""
+"""Names the lists of recipients that a total of subsidies does not add.
+
+A village may publish both lists of recipients and tables of totals for the same subsidy. A "batch" is one
+list, or one scheme's rows in such a table; the latter is called "committed".
+"""
 
 from __future__ import annotations
 

@@ -10,6 +10,7 @@ from generator.core.values.answer_rule import RowChoice
 from generator.core.values.resource import Resource
 from generator.render.answers.figures import Rows
 
+# The standard name for a villagers' group as the owner of money.
 GROUP_ENTITY = "组级集体"
 
 

@@ -1,4 +1,7 @@
-"""Finds the warnings that a ledger's own figures settle. The clerk sees them, but villagers do not."""
+"""Finds the warnings that a ledger's own figures settle. The clerk sees them, but villagers do not.
+
+For example, two equal payments on one day look like a duplicate, but the stated balances may prove both.
+"""
 
 from __future__ import annotations
 
@@ -27,6 +30,7 @@ def is_settled(village_data: VillageData, resource: Resource, warning: Finding) 
         return village_data.once(ledger_of, resource.item.name).proves_row(resource.path, row)
     if warning.code == "opening-undeclared" and _is_proved_first_opening(village_data, summary):
         return True
+    # The heirs are the accounts whose opening gained exactly the money of accounts merged into them.
     heirs = summary.period_balance.heirs if summary.period_balance else ()
     return (resource.book_set, summary.file.series_of(row)) in (account.key for account in heirs)
 

@@ -1,4 +1,8 @@
-"""Says which tables a total does not count, because they are held back or their files were skipped."""
+"""Says which tables a total does not count, because they are held back or their files were skipped.
+
+A held-back table was read, but has errors or may not be counted. A skipped file is not among the village's
+records at all, and even its period may be unknown.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Finds the guides whose articles govern a village on a day."""
+"""Finds the guides whose articles govern a village on a day.
+
+A guide explains a right or a procedure to villagers. Its articles are those of the statutes that it cites.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Groups rows from different tables that are about one subject (a "thing"), such as a road."""
+"""Groups rows from different tables that are about one subject (a "thing"), such as a road.
+
+A thing's "key" is its number in its own table, such as 2026-02 for a project. Other tables cite it by that
+key.
+"""
 
 from __future__ import annotations
 
@@ -24,6 +28,7 @@ from generator.subjects.finance.rows import Row
 
 # The permanent identity of a thing: its item, and its key within that item.
 ThingId: TypeAlias = tuple[str, str]
+# The unfinished states: not started, under construction, suspended, and (of a contract) running.
 _OPEN = ("未开工", "施工中", "停工", "执行中")
 
 
@@ -242,7 +247,7 @@ class Things:
             for citation in written_citations(text, tuple(self._item_by_word)):
                 key = (self._item_by_word[citation.word], citation.key)
                 thing = self.by_id.get(key)
-                # 「（合同 已到期）」 cites nothing, and "(project 2026)" may be prose.
+                # （合同 已到期）, "(contract expired)", cites nothing, and "(project 2026)" may be prose.
                 if thing is not None or (is_sayable(citation.key) and citation.word in citation.text):
                     label = label.replace(citation.text, "").strip()
                     # Without a year, a key that several things have had proves none of them.

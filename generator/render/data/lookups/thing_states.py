@@ -5,8 +5,10 @@ from __future__ import annotations
 from generator.core.values.item import ThingRule
 from generator.render.data.lookups.thing_finder import ThingMention
 
-# For each state, the first step that has not been taken in it.
+# For each state, the first step that has not been taken in it: "not started" lacks the start, "under
+# construction" and "suspended" lack completion, and "terminated" lacks expiry.
 _NEXT_STEP = {"未开工": "开工", "施工中": "完工", "停工": "完工", "已终止": "到期"}
+# "Completed" and "accepted". Each is 已 ("already") followed by the name of a step.
 _FINISHED = ("已完工", "已验收")
 
 
