@@ -1,6 +1,8 @@
 """Chooses a command's language: --lang, CUNWU_LANG, the county's setting, and then the default.
 
 The command line is read here by hand, because click needs the language before it parses.
+
+A language is "stated" if somebody chose it. Otherwise a default applies.
 """
 
 from __future__ import annotations
@@ -67,6 +69,7 @@ def typed_language() -> str:
 
 def _take_option(words: list[str], option: str) -> str:
     """Remove ``option`` from ``words`` and return its value, or "" if it is not there."""
+    # Words after "--" are not options.
     for index, word in enumerate(takewhile("--".__ne__, words)):
         name, _equals, value = word.partition("=")
         if name == option and (value or words[index + 1 :]):

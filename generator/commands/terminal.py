@@ -102,6 +102,8 @@ def _coloured(text: str, lead: str = "") -> str:
     if os.environ.get("NO_COLOR") or os.environ.get("TERM") == "dumb":
         return text
     error, warning = (re.escape(for_terminal(word)) for word in (_("Error"), _("Warning")))
+    # Each group is named after its colour: "Error:" and carets, "Warning:", the margin with line numbers,
+    # URLs, and a figure after an arrow.
     marks = (
         rf"(?P<red>\b{error}(?=[:：])|\^+$)|(?P<yellow>\b{warning}(?=[:：]))"
         r"|(?P<blue>^[ \d]{7}\|)|(?P<cyan>https?://[!-~]+)|(?P<green>(?<=→ )[-\d.,]+)"

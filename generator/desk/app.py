@@ -69,6 +69,7 @@ BODY_LIMIT = 10 * SIZE_LIMIT
 
 def create_app(context: AppContext) -> Flask:
     """Return the application that answers for ``context``."""
+    # Only a worker process has an owner; see ``pool_desk``.
     is_in_pool = context.owner is not None
     if not is_in_pool:
         with lazy_messages():
@@ -185,6 +186,7 @@ def _template_globals() -> dict[str, object]:
     snapshot = context.counties.last()
     own_places = place_titles(context.account.places, snapshot) if context.account else ""
     return {
+        # Whether another device, such as a phone, is using the desk of one PC.
         "is_far": not is_county_desk and not context.gate.is_local(request.remote_addr),
         "path": request.path,
         "county_name": snapshot.config.settings.county_name,

@@ -1,13 +1,13 @@
-"""Starts the desk's pool, and is the desk inside each of its processes.
+"""Starts the web application's pool of worker processes, and runs the application inside each of them.
 
-A pool process runs the same routes as the request process, with caches of its own. It reads records and git
-itself. Drafts, deletions and all writes to git stay with the request process, so killing a pool process
-leaves none of them half done.
+The "request process" is the main one, which receives the HTTP requests. A pool process runs the same routes,
+with caches of its own. It reads records and git itself. Drafts, deletions and all writes to git stay with the
+request process, so killing a pool process leaves none of them half done.
 
 A route does not know where it runs. A pool process reaches the request process's objects through a pipe, so
 it can call their methods but not read their attributes. Mark a method of ``SubmissionService`` that writes
-with ``@by_writer``. After an erasure or the end of a display, the processes are replaced, so that no list
-stays in their memory.
+with ``@by_writer``. After personal data is erased, or the display period of a list of persons ends, the
+processes are replaced, so that no list stays in their memory.
 """
 
 from __future__ import annotations

@@ -1,7 +1,8 @@
 """The web app's entry point to submissions: submit, approve, reject, revert and sync.
 
-A submission is a branch with a clerk's changed tables, or with her request for a posting or a revert.
-A reviewer approves it with a signed merge.
+A submission is a branch with a clerk's changed tables, or with her request for a posting or a revert. A
+reviewer approves it with a signed merge. A "posting" records when and where a table was put on the village's
+notice board. To "hand in" is to submit, and to "sign off" is to approve.
 """
 
 from __future__ import annotations

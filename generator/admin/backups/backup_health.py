@@ -1,4 +1,8 @@
-"""The backup checks of ``cunwu doctor``."""
+"""The backup checks of ``cunwu doctor``.
+
+A "reading" is the result of one check. An "erasure tag" changes whenever personal data is purged or a receipt
+is erased; see ``backup_state.erasure_tag``.
+"""
 
 from __future__ import annotations
 

@@ -26,10 +26,12 @@ from generator.read.registers.receipt_store import ERASED, logged_erasures
 BUNDLE = "county.bundle"
 FACTS = "facts.json"
 LISTS = "lists"
+# LISTS are the lists of persons from their repository, and LOOSE_LISTS those from a folder instead.
 LOOSE_LISTS = "loose-lists"
 PUBLISHED_LISTS = "published-lists"
 RECEIPTS = "receipts"
 FILES = "files"
+# The log's signing key, if the git setting cunwu.key names one.
 GIVEN_KEY = "given-key"
 WAITING = "waiting-lists"
 ACCOUNTS = "desk-accounts"

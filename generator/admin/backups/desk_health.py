@@ -1,4 +1,7 @@
-"""The checks of ``cunwu doctor`` on the county's desk: whether it answers, and its accounts are backed up."""
+"""The checks of ``cunwu doctor`` on the county's desk: whether it answers, and its accounts are backed up.
+
+The desk is the web application for clerks and reviewers. A "reading" is the result of one check.
+"""
 
 from __future__ import annotations
 

@@ -112,6 +112,7 @@ def unproved_lists(entries: Sequence[LogEntry], saved: int | None) -> list[str]:
     lists = (*before.items(), *last.items())
     unsealed = {name for name, aspects in lists if "unsealed" in aspects}
     now = _records_after(entries)
+    # Gone from the site since the backup, or newly held back or missing.
     withdrawn = {
         name.removesuffix(COMMITMENT_SUFFIX)
         for name, aspects in _records_after(entries[:saved]).items()

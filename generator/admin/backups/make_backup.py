@@ -1,6 +1,7 @@
 """Backs up a server, and deletes backups that are too old or still contain purged data.
 
-``parts`` is the module ``backup_state``, which names the files in a backup. "Lists" are lists of persons.
+``parts`` is the module ``backup_state``, which names the files in a backup. The fields called ``parts`` are
+unrelated: they count the subsets of which each run verifies one. "Lists" are lists of persons.
 """
 
 from __future__ import annotations
@@ -173,6 +174,7 @@ def _back_up(
     # Read back before anything earlier is deleted.
     saved = restic.packs()
     restic.read_back(saved - known if count > 1 else ())
+    # The date chooses the subset, so that daily runs take each in turn.
     restic.check(now.toordinal() % count + 1, count)
     oldest = now - timedelta(days=KEPT_DAYS)
     stale = [

@@ -50,6 +50,7 @@ def _is_abandoned(lock: Mapping[str, object]) -> bool:
         name, _bracket, rest = Path(f"/proc/{lock.get('pid')}/stat").read_bytes().rpartition(b") ")
     except OSError:
         return _has_ended(int(str(lock.get("pid"))))
+    # The id now belongs to another program, or the process is a zombie (state Z).
     return b"restic" not in name or rest.startswith(b"Z")
 
 

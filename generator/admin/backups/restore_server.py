@@ -1,4 +1,9 @@
-"""Restores a backup onto a new server, and publishes once nothing that the old server showed is missing."""
+"""Restores a backup onto a new server, and publishes once nothing that the old server showed is missing.
+
+"Lists" are lists of persons. A "commitment" is the salted hash of a list, and a "purge" is a rewrite of
+history that removes personal data. A backup's tag "log" has the size and the hash of its publication log; see
+``backup_state.log_tag``.
+"""
 
 from __future__ import annotations
 

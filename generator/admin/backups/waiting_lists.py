@@ -27,6 +27,8 @@ def save_waiting(lists: Path, tip: str, folder: Path) -> int:
             continue
         options = ("-r", "-z", "--no-commit-id", "--no-renames")
         fields = git_text(lists, "diff-tree", *options, commit).split("\0")
+        # Git prints ":mode mode old-id new-id status", and then the path. An id of zeros means that there is
+        # no such file.
         files = {path: change.split()[2:4] for change, path in zip(fields[::2], fields[1::2], strict=False)}
         for _before, blob in files.values():
             if blob.strip("0"):

@@ -1,4 +1,8 @@
-"""Reads the versions that content/ had in a checkout of this project, without the sample's maintenance."""
+"""Reads the versions that content/ had in a checkout of this project, without the sample's maintenance.
+
+"Maintenance" is an edit to the sample's records that should not appear as a correction in the demo. Such an
+edit is marked by adding its path to the maintenance list.
+"""
 
 from __future__ import annotations
 

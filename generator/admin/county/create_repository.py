@@ -1,4 +1,7 @@
-"""Creates a county's repository and its first files."""
+"""Creates a county's repository and its first files.
+
+The "engine" is this program, cunwu. The "four subjects" are finance, subsidies, elections and village rules.
+"""
 
 from __future__ import annotations
 

@@ -16,6 +16,7 @@ from generator.read.formats.pinyin import typed
 
 _DIGITS = 12
 FOLDER = re.compile(r"[a-z0-9][a-z0-9-]{0,39}")
+# A township's name, followed by its kind: subdistrict (街道), town (镇) or township (乡).
 _KINDS = re.compile(r"(.+?)(?:街道办事处|街道|民族乡|镇|乡)")
 # Characters that are pronounced differently in place names than in running text: 长滩 is changtan.
 _IN_PLACE_NAMES = str.maketrans(
@@ -88,7 +89,7 @@ def county_code(text: str) -> str:
 
 
 def township_answer(text: str, county: str, known: Iterable[TownshipAnswer]) -> TownshipAnswer:
-    """Return the township written 名称=代码 or 名称=代码=文件夹; raises AnswerError.
+    """Return the township written NAME=CODE or NAME=CODE=FOLDER; raises AnswerError.
 
     The code may be given by its first nine digits, the folder is else spelled from the name.
     """
@@ -100,6 +101,7 @@ def township_answer(text: str, county: str, known: Iterable[TownshipAnswer]) -> 
             _("Write a township as “Qingxi=999901000000”: name, equals sign, 9- or 12-digit division code")
         )
     code = code.ljust(_DIGITS, "0")
+    # The first six digits of a code name the county, and the first four its city.
     if code[:6] != county[:6] and code[:4] != county[:4]:
         raise AnswerError(
             _(

@@ -1,4 +1,9 @@
-"""Decides which townships and villages a list adds to a county, with their names, kinds and addresses."""
+"""Decides which townships and villages a list adds to a county, with their names, kinds and addresses.
+
+A division code has 12 digits: 6 for the county, 3 for the township and 3 for the village. So 999901001201 is
+in the township 999901001000. An "office" is the row of a township or of the county itself, and a village's
+"address" is its slug.
+"""
 
 from __future__ import annotations
 
@@ -34,8 +39,9 @@ from generator.read.formats.cells.plain_text import plain
 
 # Where the digits of the township, the county and the city end in a division code.
 _LEVELS = (9, 6, 4)
-# The official lists shorten and misspell 委员会 in many ways, and some put a remark behind it.
+# The official lists shorten and misspell 委员会 (committee) in many ways, and some put a remark behind it.
 _COMMITTEE = re.compile(r"(.+?)((?:村|居|(?<=社区|嘎查))民?委[委员会]*)(?:社区|\(.*\))?")
+# A name of at least two characters, followed by a word for village or community.
 _ENDING = re.compile(r"(.{2,}?)(?:行政村|村|社区|嘎查)")
 # The official lists have "virtual" entries for land that has no committee.
 _VIRTUAL = "虚拟"
@@ -252,6 +258,7 @@ def _is_office(row: ListRow) -> bool:
 
 
 def _township_name(name: str) -> str:
+    # Remove "office" (办事处) or "people's government" (人民政府) from the end of a name.
     return re.sub(r"(?<=街道)办事处$|(?<=[镇乡])人民政府$", "", name)
 
 
@@ -348,6 +355,7 @@ def _name_and_kind(row: ListRow, township: str) -> tuple[str, str]:
     is_official = TOWNSHIP_NAME.fullmatch(township) or VILLAGE_NAME.fullmatch(name)
     if is_official and len(name) > len(township) + 1:
         name = name.removeprefix(township)
+    # Remove a former name in brackets (原 means "formerly").
     name = re.sub(r"\(原.*\)$", "", name)
     committee = ""
     if match := _COMMITTEE.fullmatch(name):

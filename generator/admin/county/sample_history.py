@@ -1,4 +1,7 @@
-"""Gives the sample county its past: a commit for each day of posting, and one for each correction."""
+"""Gives the sample county its past: a commit for each day of posting, and one for each correction.
+
+A register is a village's publications.csv, whose lines give the day on which each record was posted.
+"""
 
 from __future__ import annotations
 

@@ -21,7 +21,8 @@ from generator.core.system.program_files import files_below
 from generator.core.values.finding import SetupError
 
 _FILES = Path(__file__).parent / "files"
-# The rule files of which a new county gets a copy: the four subjects' schemas, and those that explain them.
+# The rule files of which a new county gets a copy: the schemas of finance, subsidies, elections and village
+# rules, and the files that explain them.
 _COPIED_RULES = (
     "schemas/README.md",
     "schemas/election.yaml",

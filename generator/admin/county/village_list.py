@@ -20,6 +20,7 @@ VILLAGE_NAME = re.compile(r".+(村|社区|嘎查|委会|委员会|[村居]委)")
 # Official names hold digits, brackets and 、; seven digits in a row may be somebody's number.
 PLACE_NAME = re.compile(r"(?=.*[^\W\d])(?!.*(?:[0-9][ .]?){7})[\w(][\w·、()'’.,& -]{0,39}")
 TOWNSHIP_NAME = re.compile(r".+(镇|乡|街道|办事处|苏木)")
+# The parts of a header: "belonging to", and the words for a township, a village and a division code.
 _OF = "(所属|所在)?"
 _TOWNSHIP = "(?=.*[乡镇街])[乡镇街道办事处苏木场级]+"
 _VILLAGE = "(行政|建制)?(?=.*[村居社])[村居社区委员会民嘎查级]+"
@@ -37,10 +38,13 @@ _HEADERS = {
 }
 # What the cells of a column look like where no header names it.
 _CELL_PATTERNS = {"code": CODE, "name": VILLAGE_NAME, "township": TOWNSHIP_NAME}
+# A heading without its number and its remark in brackets: 一、清溪镇(12个村) gives 清溪镇.
 _HEADING = re.compile(r"(?:[一二三四五六七八九十0-9]+[、.])?(.+?)(?:\(.*\))?")
+# A total, a note, or the line that says who prepared or checked the sheet.
 _FOOTNOTE = re.compile(
     r"(合计|小计|总计|共计?[0-9]|备?注[:0-9]|说明|填[表报]|制表|审核|联系).*|.*(合计|小计)"
 )
+# Words that say that a village was dissolved or merged.
 _ENDED = re.compile(r"撤销|撤并|注销|并入|已合并")
 _DITTO = frozenset({"同上", "〃", '"', "′′", "”"})
 _MAX_PROBLEMS = 20
@@ -159,7 +163,8 @@ def _rows_of(grid: Grid, sheet: str, problems: list[str]) -> Iterator[ListRow]:
         elif problem := _row_problem(grid, index, row, columns):
             problems.append(_with_location(sheet, index + 1, *problem))
         else:
-            # A heading names the township of one row; the codes of the others must lead there too.
+            # Only the first row below a heading takes its township from it. The later rows keep the heading
+            # in ``above``, to be compared with the township that their codes give.
             above = "" if TOWNSHIP_NAME.fullmatch(name) else above
             cells["township"] = cells.get("township") or heading
             heading = ""
@@ -178,6 +183,7 @@ def _wrong_total(grid: Grid, sheet: str, rows: Sequence[ListRow]) -> list[str]:
                 totals.append((line, column, int(match[1])))
     count = sum(bool(VILLAGE_NAME.fullmatch(row.name)) for row in rows)
     stated = [total for _line, _column, total in totals]
+    # A stated total, or the sum of all of them, may count either the villages or all rows.
     if not rows or not totals or {count, len(rows)} & {*stated, sum(stated)}:
         return []
     text = _(
@@ -203,6 +209,7 @@ def plain_text(typed: str) -> str:
     )
     # Offices put an apostrophe before a code to keep its digits.
     text = _with_word_spaces("".join(kept)).lstrip("'")
+    # Spreadsheets may also write a code as ="123" or as 123.0.
     return re.sub(r'^="([0-9]+)"$|^([0-9]+)\.0+$', r"\1\2", text)
 
 
@@ -309,6 +316,7 @@ def _row_problem(
         return columns["code"], _(
             "The code was saved like 9.999E+11, and its last digits are lost. Use the original Excel file"
         )
+    # A county's code may have only 6 digits, and a township's 9.
     is_above_villages = not VILLAGE_NAME.fullmatch(name) and re.fullmatch(r"[0-9]{6}([0-9]{3})?", code)
     if not CODE.fullmatch(code) and not is_above_villages:
         return columns["code"], _("Enter the 12-digit division code")

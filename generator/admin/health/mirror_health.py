@@ -1,4 +1,8 @@
-"""The doctor's check that every noted mirror is up to date, and that unattended runs can update it."""
+"""The doctor's check that every known mirror is up to date, and that unattended runs can update it.
+
+A mirror is a further copy of the published site, in a folder or a bucket. A "reading" is the result of one
+check of ``cunwu doctor``.
+"""
 
 from __future__ import annotations
 

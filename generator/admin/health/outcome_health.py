@@ -30,7 +30,7 @@ from generator.publish.verify.verify_folder import FolderVerifier, reader_of, ve
 from generator.publish.verify.verify_site import manifest_of_site, verify_log, verify_site
 from generator.read.registers.receipt_store import erased_receipts
 
-# The State Council's notice comes out in November or early December.
+# The State Council's notice of next year's holidays comes out in November or early December.
 _NOTICE_DUE = timedelta(days=31)
 # From about then on, a time limit in working days reaches into the next year.
 _YEAR_NEEDED = timedelta(days=14)

@@ -171,6 +171,7 @@ def _disks(server_paths: ServerPaths) -> Iterator[HealthReading]:
         for folder in (server_paths.store, server_paths.root, server_paths.target)
         if folder and folder.exists()
     ]
+    # One folder for each file system.
     for folder in reversed({folder.stat().st_dev: folder for folder in folders or [Path("/")]}.values()):
         yield _disk(folder)
         if not IS_WINDOWS:
@@ -180,6 +181,7 @@ def _disks(server_paths: ServerPaths) -> Iterator[HealthReading]:
 def _disk(folder: Path) -> HealthReading:
     free = shutil.disk_usage(folder).free
     total = shutil.disk_usage(folder).total
+    # Less than 2 GB, or on a small disk less than a fifth of it.
     is_full = free < min(_MIN_FREE_BYTES, total * _MIN_FREE_FRACTION * 4)
     message = _("{folder} has {free:.1f} GB left").format(folder=folder, free=free / 1024**3)
     advice = _("Free up space, or keep fewer sites with cunwu publish --keep")

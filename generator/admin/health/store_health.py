@@ -135,6 +135,7 @@ def _check_signing_key(state: ServerState) -> HealthReading:
             Health.DOUBTFUL,
             _("ssh-keygen was not found, so the key that signs the log was not checked"),
         )
+    # A list with the public key's base64 text, which is empty if the private key cannot be read.
     public = run_program(["ssh-keygen", "-y", "-P", "", "-f", str(key)]).stdout.split()[1:2]
     # The hook finds the server's own key among the signers by this file.
     public_key_file = key.with_name(f"{key.name}.pub")

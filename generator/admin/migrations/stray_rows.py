@@ -19,6 +19,7 @@ from generator.read.formats.cells.units import money_factor
 from generator.read.tables.canonical_rows import CanonicalRows, read_rows
 from generator.read.tables.table_reader import TableReader
 
+# The name of the column for remarks.
 _REMARK = "备注"
 
 
@@ -44,6 +45,7 @@ def without_stray_rows(resource: Resource) -> bytes | None:
         return None
     cells = dict(enumerate(map(list, rows.rows)))
     for before, total in pairwise((-1, *sorted(totals))):
+        # A total adds up either the rows since the previous total, or the whole table.
         spans = (range(before + 1, total), range(len(table)))
         if total + 1 in breakdowns or rows.cell(total, rows.column):
             return None

@@ -1,4 +1,9 @@
-"""Finds the published records that a newer engine refuses, and rewrites those that need no person."""
+"""Finds the published records that a newer engine refuses, and rewrites those that need no person.
+
+The "engine" is this program, cunwu. ``logged`` is the part of the publication log about one village. It
+stores "aspects" for each record: named values, such as its state and its totals. A record is "held back" when
+an error keeps it off the site.
+"""
 
 from __future__ import annotations
 
@@ -46,7 +51,7 @@ _RULES = tuple(f"{folder}/" for folder in RULE_FOLDERS)
 
 @dataclass(frozen=True, slots=True)
 class Reread:
-    """A table whose bytes read otherwise now, with its totals of income, expense and other amounts."""
+    """An unchanged file that is now read differently, with its totals of income, expense and others."""
 
     path: str
     logged: tuple[Decimal, Decimal, Decimal]
@@ -131,6 +136,7 @@ def _plan_village(worker: CheckWorker, task: tuple[Village, str]) -> RecordsUpgr
     for path, resource in list(held.items()):
         if published.get(record_name(resource)) == resource.sha256 and (new := without_stray_rows(resource)):
             then = _held_back(_checked(worker, village, listing, {**folded, path: new}))
+            # Keep the rewritten table only if it is no longer held back, and no other one newly is.
             if then.keys() <= held.keys() - {path}:
                 held = then
                 folded[path] = new

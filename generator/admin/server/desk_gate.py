@@ -155,6 +155,7 @@ def _ask(path: Path, request: Sequence[str]) -> int:
         with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as connection:
             connection.connect(path.name)
             socket.send_fds(connection, [os.fsencode("\0".join(request))], [0, 1, 2])
+            # The answer is one byte, the exit code. No byte arrives if the gate has died.
             return (connection.recv(1) or [_UNREACHABLE])[0]
     except OSError as error:
         print(f"{path}: {error.strerror}", file=sys.stderr)

@@ -95,6 +95,7 @@ def job_name(repository: Path) -> str:
 
 def unit_word(word: str) -> str:
     """Return a word as a command in a systemd unit writes it."""
+    # systemd reads "%%" and "$$" as the literal characters.
     word = re.sub(r"[%$]", r"\g<0>\g<0>", word)
     if not re.search(r"""[\s"'\\]""", word):
         return word

@@ -1,4 +1,8 @@
-"""cunwu bank: imports a bank statement, compares it with the ledger, and prints the reconciliation."""
+"""cunwu bank: imports a bank statement, compares it with the ledger, and prints the reconciliation.
+
+A "sheet" is the reconciliation statement of one month. A "mark" is the public record that a month was
+reconciled with the bank.
+"""
 
 from __future__ import annotations
 

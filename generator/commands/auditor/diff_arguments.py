@@ -39,6 +39,7 @@ from generator.read.folders.schema_versions import catalogue_of, committed_catal
 
 _ONE_DAY = timedelta(days=1)
 DAY = re.compile(r"[12][0-9]{3}-[0-9]{2}-[0-9]{2}")
+# A range as git writes it: A..B or A...B, where either end may be missing.
 _RANGE = re.compile(r"(.*?)(\.{2,3})(.*)")
 
 
@@ -160,6 +161,7 @@ class SnapshotResolver:
         entries = read_log(log.read_bytes())[0] if log.is_file() else []
         earlier = (entry for entry, written in zip(entries, days_of(entries), strict=True) if written <= day)
         villages = [shown.get(VILLAGE) for entry in earlier for shown in entry.shown.values()]
+        # The digest of the schemas with which the site was last published by that day.
         digest = read_aspects(next(filter(None, reversed(villages)), "")).get(SCHEMAS)
         head = resolve_commit(self._content, "HEAD") if digest else None
         if digest and head and (catalogue := logged_catalogue(self._config, digest, head)):

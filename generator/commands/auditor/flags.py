@@ -1,4 +1,8 @@
-"""cunwu flags: prints the red flags that the records raise, and records questions and answers."""
+"""cunwu flags: prints the red flags that the records raise, and records questions and answers.
+
+A "flag" is one result of an audit rule. A "step" is a question, a reminder, an answer or the closing of a
+flag. A flag is "gone" if it has steps, but the records no longer raise it.
+"""
 
 from __future__ import annotations
 

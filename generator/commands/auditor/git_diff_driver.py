@@ -37,6 +37,7 @@ def print_table_diff(arguments: tuple[str, ...], root: Path) -> None:
     old = _content(arguments[1])
     new = _content(arguments[4])
     config, county = load_county(root)
+    # For a renamed file, git adds the new path as an eighth argument.
     path = _display_path(arguments[7] if len(arguments) > 7 else arguments[0], config)
     subject = parse_record_path(path, config).holding(new or old)
     earlier, subject = as_in_blobs(subject, arguments[2], arguments[5])

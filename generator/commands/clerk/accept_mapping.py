@@ -1,4 +1,8 @@
-"""cunwu import --accept. A ledger that is already in its village's folder stays as it is."""
+"""cunwu import --accept: saves one of the numbered proposals for how to read a ledger's columns.
+
+The choice goes into the village's mappings.yaml. A ledger that is already in its village's folder stays as it
+is.
+"""
 
 from __future__ import annotations
 

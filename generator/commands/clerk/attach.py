@@ -399,6 +399,7 @@ def _require_row(config: CountyConfig, target: ReceiptTarget, digest: str) -> No
         is_same_record = (reference.item, reference.stem) == (target.item.name, target.stem)
         if is_same_record and reference.receipt.sha256.startswith(digest):
             keys.append(",".join(reference.key))
+    # An empty key would mean that the whole period has the receipt too.
     if keys and all(keys):
         problem = _(
             "This receipt is attached to no. {keys}; "

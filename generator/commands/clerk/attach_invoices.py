@@ -105,6 +105,7 @@ def attach_proposed(
         say(join_texts(" ", (name, *map(described, invoices), *sellers)))
         if (payment := proposal.payment) is None:
             say("  ? " + proposal.why)
+            # An invoice that was attached earlier does not count as left over.
             left += not proposal.is_attached
             equal = [choice for choice in proposal.choices if invoices[0].is_for(choice.amount)]
             if not proposal.is_attached:

@@ -1,4 +1,7 @@
-"""cunwu carry: writes corrected balances into the later tables that repeat them."""
+"""cunwu carry: writes corrected balances into the later tables that repeat them.
+
+For example, a correction to March changes the balance that April opens with, and so April's later balances.
+"""
 
 from __future__ import annotations
 

@@ -104,7 +104,8 @@ def desk(
     from generator.desk.web.access_control import AccessControl, free_port, lan_address
     from generator.desk.web.app_context import AppContext
 
-    # The desk shows what hooks answer, and its pages are in the county's language.
+    # Git's hooks must not inherit the command line's language: the desk shows what they answer, and its pages
+    # are in the county's language.
     os.environ.pop(ASKED, None)
     if demo:
         from generator.desk.hosting.demonstration import PASSWORD, open_demonstration

@@ -1,4 +1,8 @@
-"""cunwu import --display: imports lists of persons, and prepares them for publication with one commit."""
+"""cunwu import --display: imports lists of persons, and prepares them for publication with one commit.
+
+A list is "on display" during the days on which the site shows its names. To "seal" it is to write its
+commitment: the public count, total and salted hash that remain after the list is deleted.
+"""
 
 from __future__ import annotations
 

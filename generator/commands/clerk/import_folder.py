@@ -86,7 +86,8 @@ class FolderReport:
     counts: Counter[str] = field(default_factory=Counter)
     findings: list[Finding] = field(default_factory=list)
     outcomes: Counter[str] = field(default_factory=Counter)
-    # The readings of the first villages' new and changed records. The others are only counted.
+    # The readings (summaries of how a file was read) of the first villages' new and changed records. The
+    # others are only counted.
     readings: list[Reading] = field(default_factory=list)
     # The names that the printed report must hide.
     hidden_names: set[str] = field(default_factory=set)
@@ -307,6 +308,7 @@ def _period_ranges(periods: Sequence[Period]) -> str:
     runs: list[list[Period]] = []
     for period in sorted(set(periods), key=lambda period: (period.start, period.end)):
         if runs and runs[-1][-1].following == period:
+            # A run holds only its first and its last period.
             runs[-1][1:] = [period]
         else:
             runs.append([period])

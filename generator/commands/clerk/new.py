@@ -127,6 +127,7 @@ def short_form(item: DisclosureItem, files: Iterable[SourceFile] = ()) -> str:
         if needs_value or field.role in _LEDGER_ROLES:
             least.append(field)
     ledgers = [file for file in files if file.item == item.name and format_of(file.name) in item.formats]
+    # Reuse the header of the village's latest ledger, if it has more columns than the minimum.
     latest = _heading(max(ledgers, key=lambda file: f"{file.stem}."), schema) if ledgers else []
     return format_csv([latest if len(latest) > len(least) else _names(least, schema)])
 

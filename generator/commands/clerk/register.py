@@ -1,4 +1,8 @@
-"""cunwu register: writes a record's review, posting, correction or 本期无 into publications.csv."""
+"""cunwu register: writes a record's review, posting, correction or nil report into publications.csv.
+
+That file is the village's register. A "posting" is when and where a record was put on the notice board, and a
+nil report (本期无) declares that a period had nothing to publish.
+"""
 
 from __future__ import annotations
 

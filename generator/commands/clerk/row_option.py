@@ -1,4 +1,7 @@
-"""Parses the option --row of an import, and finds the file that each answer is about."""
+"""Parses the option --row of an import, and finds the file that each answer is about.
+
+For example, ``--row March:C5=total`` says that the row with the cell C5 in the sheet March is a total.
+"""
 
 from __future__ import annotations
 

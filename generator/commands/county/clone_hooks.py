@@ -21,7 +21,8 @@ def ensure_hooks(root: Path, settings: Settings) -> None:
     # A county that git does not track may be inside an unrelated repository.
     if not git_output(root, "ls-files", "--", SETTINGS):
         return
-    # The desk's clone on a server has a gate, and the server's hooks check what it pushes.
+    # The desk's clone on a server reaches that server through a gate (see ``desk_gate``), and the server's
+    # hooks check what it pushes.
     if git_output(root, "config", GATE):
         return
     try:

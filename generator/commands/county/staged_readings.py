@@ -1,4 +1,7 @@
-"""Reads the records of the next commit back, without the advice that earlier commits have given."""
+"""Summarises how each record of the next commit is read, without the advice that earlier commits gave.
+
+Such a summary is a "reading", and to print it is to "read back" the record.
+"""
 
 from __future__ import annotations
 

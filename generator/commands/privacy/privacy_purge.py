@@ -60,6 +60,7 @@ from generator.read.folders.stored_files import PARTIES_SUFFIX
 
 _MAX_LISTED = 8
 _PUSH = ("git push --force --all", "git push --force --tags")
+# Findings of the privacy scan that are not kinds of personal data, and so are not choices for --kind.
 _NO_KIND = ("unreadable", "unread-file", "allowance-unused")
 _KINDS = (*(kind for kind in KINDS if kind not in _NO_KIND), "name", "other")
 

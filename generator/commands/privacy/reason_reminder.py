@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from generator.read.folders.shown_files import ShownFiles
 
 _MOST_NAMED = 5
+# The files that say how a village's other files are read.
 _READING_FILES = ("/words.csv", "/mappings.yaml")
 
 
@@ -23,6 +24,7 @@ def remind_of_reason(top: Path, message: Path) -> None:
     options = ("--cached", "--name-status", "--no-renames", "-z")
     listed = try_git(top, "diff", *options, "--", ":(exclude)*.jsonl", in_hook=True).stdout
     fields = iter(os.fsdecode(listed).split("\0")[:-1])
+    # Git prints a status and then a path, so the same iterator is read twice for each file.
     files = zip(fields, fields, strict=True)
     # A new file corrects nothing, unless it says how the others are read.
     paths = [top / name for status, name in files if status != "A" or name.endswith(_READING_FILES)]

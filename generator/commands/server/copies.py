@@ -1,4 +1,7 @@
-"""cunwu copies: list the noted mirrors of a site, store a bucket's keys, or forget a mirror."""
+"""cunwu copies: list the known mirrors of a site, store a bucket's keys, or forget a mirror.
+
+A mirror, or "copy", is a bucket, a machine or a branch that receives the site after each publication.
+"""
 
 from __future__ import annotations
 

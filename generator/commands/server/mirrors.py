@@ -1,4 +1,7 @@
-"""The options that name the mirrors of a release, and the step that updates all mirrors."""
+"""The options that name the mirrors of a release, and the step that updates all mirrors.
+
+A mirror is a bucket, a machine or a branch that receives the site after each publication.
+"""
 
 from __future__ import annotations
 
@@ -70,7 +73,7 @@ def named_mirrors(address: str, endpoint: str, machine: str, ssh: str) -> list[K
 
 
 def update_and_report(root: Path, target: Path, named: Sequence[KnownMirror]) -> None:
-    """Update the ``named`` mirrors and the noted ones; exit 3 if a named one fails."""
+    """Update the ``named`` mirrors and those remembered from earlier runs; exit 3 if a named one fails."""
     if not named and not has_mirrors(target):
         return
     from generator.publish.mirrors.mirror_access import missing_keys

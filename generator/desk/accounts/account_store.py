@@ -181,6 +181,8 @@ class AccountStore:
         account = account_of(row)
         with self._database.transaction() as connection:
             if is_right and account.needs_second_factor:
+                # A step is the number of a code's half minute. The update succeeds only for a step later than
+                # the last one used, so a repeated code fails, and so does a wrong one (step 0).
                 step = step_of(code, row["code_secret"], moment) or 0
                 use = "UPDATE accounts SET last_code_step = ? WHERE number = ? AND last_code_step < ?"
                 is_right = bool(connection.execute(use, (step, account.number, step)).rowcount)

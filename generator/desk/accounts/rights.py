@@ -16,7 +16,8 @@ class Action(StrEnum):
     READ = "read"  # see what was handed in, with its lists, originals and receipts
     PREPARE = "prepare"  # see and change drafts, and hand them in
     APPROVE = "approve"  # sign, or send back
-    RECONCILE = "reconcile"  # bring the bank's statements, see the 调节表, and explain its lines
+    # bring the bank's statements, see the bank reconciliation (调节表), and explain its lines
+    RECONCILE = "reconcile"
     PACKET = "packet"  # bring ledgers and statements together, and submit many villages at once
     INQUIRE = "inquire"  # see the flags, ask about them, and note answers
     CLOSE = "close"  # close a flag

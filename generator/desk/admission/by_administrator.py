@@ -1,4 +1,7 @@
-"""The administrator admits a reviewer. The server's rules say who that is, so the server is asked first."""
+"""Lets the administrator add a reviewer to the county's list of reviewers.
+
+Only the server knows who counts as an administrator, so the commit is pushed before this clone takes it.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,8 @@
 """Lets a form through to its route once, and only if its subject is still as its page showed it.
 
-Forms about one subject are carried out one after another, so the subject cannot be changed by another form
-between the check and the action.
+A form's subject is what it acts on, such as a draft (see ``subjects``). Its stamp is a hidden field with the
+state in which the page showed that subject (see ``stamps``). Forms about one subject are carried out one
+after another, so the subject cannot be changed by another form between the check and the action.
 """
 
 from __future__ import annotations
@@ -53,6 +54,7 @@ def _check_form() -> AnyResponse | None:
     if subject is not None and request.endpoint not in MERGING_ROUTES:
         context = current_context()
         state = subject.state(context)
+        # The page's own autosave also changes the state, and must not make the page outdated.
         if state not in (stamp.state, context.sent_forms.autosave(stamp.page_id).state):
             return _outdated_page(subject, state)
     return None

@@ -1,6 +1,7 @@
 """Stamps each form of a page with the page's id and the state of the form's subject.
 
-The stamps are added to the finished HTML, so no template can leave one out.
+A stamp is a hidden field, by which ``guard`` recognises a repeated or outdated form. The subject is what the
+form acts on (see ``subjects``). The stamps are added to the finished HTML, so no template can leave one out.
 """
 
 from __future__ import annotations

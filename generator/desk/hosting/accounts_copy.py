@@ -2,6 +2,9 @@
 
 The copy is the database without sessions and invitations, with the keys as one more table. Its application id
 tells one desk's accounts from another's: a desk that finds a foreign copy is a new one, and takes it over.
+
+``gate`` is the command through which the desk sends requests to the server. A "locked" key is a reviewer's
+signing key, encrypted with a passphrase.
 """
 
 from __future__ import annotations
@@ -26,6 +29,7 @@ _KEYS = "keys"
 def copy_of(home_folder: Path) -> bytes:
     """Return the copy of the accounts in ``home_folder``, as they were at one moment."""
     with AccountDatabase(home_folder).transaction() as live, closing(sqlite3.connect(":memory:")) as copy:
+        # SQLite's application id is 0 until it is set, and is a signed 32-bit number.
         if not _identity(live):
             live.execute(f"PRAGMA application_id = {secrets.randbelow(2**31 - 1) + 1}")
         live.backup(copy)

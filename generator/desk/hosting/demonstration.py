@@ -126,6 +126,7 @@ def _address(port: int) -> str:
 
 
 def _site_url(desk_port: int) -> str:
+    # Search from the port after the desk's; port 65535 is followed by port 1.
     return _address(free_port(desk_port % 65535 + 1, ["127.0.0.1"])) + "/"
 
 

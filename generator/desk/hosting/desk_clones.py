@@ -1,4 +1,8 @@
-"""Makes the desk's own clones of the records and the lists, through the server's gate."""
+"""Makes the desk's own clones of the records and the lists, through the server's gate.
+
+The "lists" are the private repository with the lists of persons. The "gate" is the command that git runs to
+reach the server's repositories (``DeskPaths.gate_command``).
+"""
 
 from __future__ import annotations
 
@@ -13,6 +17,7 @@ from generator.core.git.remote.remote_sync import main_branch
 from generator.core.git.run_git import git_output, run_git
 from generator.publish.sync.carry_along import CarryAlong, lists_address
 
+# The git setting that marks a finished clone.
 _COMPLETE = "cunwu.cloned"
 
 

@@ -86,6 +86,7 @@ def begin() -> AnyResponse:
     """Store the uploaded files and redirect to their sheets, or to the form that a text fills."""
     context = current_context()
     hints = parse_table_hints(request.form, context.snapshot())
+    # The village, item and period of the board's row whose upload button was pressed, if any.
     line = owed_line_in(request.form, context.snapshot())
     files = uploads_of(request.files.getlist("files"))
     uploads = begin_files(context, files, hints)

@@ -104,6 +104,7 @@ def _list_page(problem: str = "") -> str:
     landed = [pair for pair in submissions if pair[1].state is SubmissionStatus.LANDED]
     closed = (SubmissionStatus.UNDONE, SubmissionStatus.RETURNED)
     proof = KnownPublication.at(context) if context.county_desk else None
+    # For each reverted submission, why the site still shows it, if it does.
     lags = {name: proof and revert_lag(context, entry, proof) for name, entry in submissions}
     others = [(name, entry) for name, entry in submissions if entry.state in closed]
     bundles = sorted((path.name for path in _bundles()), reverse=True)
@@ -213,7 +214,7 @@ def post(name: str) -> AnyResponse:
 
 
 def _hand_in(asked: Submission) -> AnyResponse:
-    """Let a request wait; a reviewer who is at the desk gets its page to ``look`` at, and signs that."""
+    """Let a request wait; a reviewer signs it at once instead, after a preview if the form has ``look``."""
     context = current_context()
     form = request.form
     if not context.may(Action.APPROVE):

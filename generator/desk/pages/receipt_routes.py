@@ -1,4 +1,8 @@
-"""Routes that attach photographs and PDF files to the rows of a table, before or after submission."""
+"""Routes that attach photographs and PDF files to the rows of a table, before or after submission.
+
+To "cover" is to black out parts of a picture. In URLs and templates, a "work" is an upload that has not been
+submitted yet.
+"""
 
 from __future__ import annotations
 
@@ -108,6 +112,7 @@ def _page(
         address=lambda entry: receipts_url(imported.upload.key, table, entry.key, "row"),
         whole=receipts_url(imported.upload.key, table),
         findings=findings,
+        # One caption for each of the form's file boxes, padded with empty ones.
         captions=[*captions, *[""] * AT_ONCE][:AT_ONCE],
         trouble=why_unavailable(config),
         store=config.settings.receipts,

@@ -152,6 +152,7 @@ class _Pickler(pickle.Pickler):
         self._closures = closures
 
     def persistent_id(self, value: object) -> int | None:
+        # The qualified name of a lambda has "<lambda>", and that of a nested function "<locals>".
         is_local = isinstance(value, FunctionType) and "<" in value.__qualname__
         if not is_local and not isinstance(value, partial):
             return None

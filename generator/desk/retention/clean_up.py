@@ -1,6 +1,7 @@
 """Deletes the drafts, originals and other copies that may not be kept any longer.
 
-A list of persons is public only during its display.
+A list of persons is public only during its display, which ends on the last day of its posting (张贴止 in the
+register). An "original" is the kept copy of the files that a submission was made from.
 """
 
 from __future__ import annotations
@@ -151,6 +152,7 @@ def _display_check(
                     (location.item.name, location.stem)
                 )
                 end = max(posted_to, span[1].isoformat() if span else "")
+                # ISO dates compare as text. An unknown end is "", which never expires.
                 if begun.date().isoformat() <= end < moment.date().isoformat():
                     return True
         return False

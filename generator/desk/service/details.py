@@ -1,4 +1,8 @@
-"""Reads what a stored submission contains: its tables, notes, authors and other files."""
+"""Reads what a stored submission contains: its tables, notes, authors and other files.
+
+A "display path" is a file's path as findings show it. "Parties" are the payees, handlers and approvers of a
+ledger, which are stored privately. A table that ``is_apart`` is stored outside the main repository.
+"""
 
 from __future__ import annotations
 

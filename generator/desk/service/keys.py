@@ -1,4 +1,8 @@
-"""Enrols, admits and retires reviewers, under the write lock."""
+"""Enrols, admits and retires reviewers, under the write lock.
+
+To "enrol" is to make a key and list it at once. To "admit" is to list a key that somebody has asked for.
+``locations`` are the folders of the villages or townships that the reviewer may sign for.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Keeps each village's flags until one of its files, its history or the day changes."""
+"""Keeps each village's flags until one of its files, its history or the day changes.
+
+A "flag" is one result of an audit rule. Flags that compare villages are computed ``together``, from what was
+found in each village. ``gate`` is the command through which the desk asks the server.
+"""
 
 from __future__ import annotations
 

@@ -388,11 +388,12 @@ def _within_places(report: ImportReport, upload: Upload, county: County) -> Impo
 
 def _matches_one_account(figure: GivenFigure, report: ImportReport) -> bool:
     accounts = [set(names_of(table, sums)) for table in report.placed for sums in table.verdict.tallies]
+    # A figure may give only some of the names that identify its account.
     return sum(set(figure.names) <= names for names in accounts) == 1
 
 
 def _reconcile_by_figure_only(table: ImportedTable) -> None:
-    """Count only the clerk's figure as evidence: the balances in a file of ours may be computed ones."""
+    """Count only the clerk's figure as evidence: a stored record's balances may be computed ones."""
     tallies = tuple(
         replace(sums, witnesses=tuple(witness for witness in sums.witnesses if witness is Witness.GIVEN))
         for sums in table.verdict.tallies

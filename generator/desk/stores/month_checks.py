@@ -14,7 +14,7 @@ from generator.core.values.table import ZERO
 
 
 class Figures(NamedTuple):
-    """A month's reading over all accounts. A figure that is not known is None."""
+    """A month's totals over all accounts. A figure that is not known is None."""
 
     opening: Decimal | None = None
     money_in: Decimal | None = None
@@ -43,11 +43,11 @@ class Unmatched:
 
 @dataclass(frozen=True, slots=True)
 class Refusal:
-    """Why a statement cannot be filed, and what its bringer could confirm to allow that."""
+    """Why a statement cannot be filed, and what its uploader could confirm to allow that."""
 
     problem: str
     override: Override | None
-    # The names of the ledger's books, if the bringer has to choose one.
+    # The names of the ledger's books, if the uploader has to choose one.
     choices: tuple[str, ...] = ()
 
 

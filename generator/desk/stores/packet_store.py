@@ -1,7 +1,10 @@
-"""Stores what a township's packet holds besides drafts: cleaned bank statements, and presses of 本期无.
+"""Stores what a township's packet holds besides drafts: cleaned bank statements, and pending nil reports.
 
-Both are tables in the accounts' database, so the server backs them up with the accounts. They are never
-part of a draft, a submission or its originals, which village accounts can open.
+The packet is the township accountant's list of one month's ledgers. A nil report (本期无) declares that a
+month had nothing to publish; it is pending from the press of its button until it is submitted.
+
+Both are tables in the accounts' database, so the server backs them up with the accounts. They are never part
+of a draft, a submission or its originals, which village accounts can open.
 """
 
 from __future__ import annotations
@@ -36,7 +39,7 @@ class WaitingStatement:
     """A bank statement that is not filed yet. One without an ``export`` has only a ``problem`` to report."""
 
     file: str
-    # The village's folder, or "" if the statement names none of its bringer's villages.
+    # The village's folder, or "" if the statement names none of its uploader's villages.
     village: str
     # The number and the places of the account that brought the statement.
     account: int

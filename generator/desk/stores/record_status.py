@@ -1,4 +1,9 @@
-"""What each village owes and has on record, cached until one of its files changes."""
+"""What each village owes and has on record, cached until one of its files changes.
+
+A nil report (本期无) declares that a period had nothing to publish. The register is the village's
+publications.csv, and a "posting" is a line of it with the days on the notice board. A "commitment" is the
+salted hash that stands for a list of persons in the public repository.
+"""
 
 from __future__ import annotations
 
@@ -203,6 +208,8 @@ def _with_own_items(status: VillageStatus, config: CountyConfig) -> VillageStatu
 def _statuses(checked: CheckedVillage, config: CountyConfig) -> dict[RecordKey, RecordStatus]:
     # As on the public page, a merely suggested period is asked only of the items that a village keeps.
     kept = {obligation.item.name for obligation in checked.obligations if not obligation.is_open}
+    # Add the items that the county has chosen. Without such a choice, add the basic items, unless the village
+    # already keeps one of them.
     kept |= set(config.settings.items or (() if kept & set(BASIC_ITEMS) else BASIC_ITEMS))
     # The site logs the register with its masks.
     register_only = checked._replace(package=replace(checked.package, resources=()), obligations=())
@@ -231,6 +238,7 @@ def _status(
         warning = disagreement(resource)
         name = record_name(resource)
         digest = _logged_digest(resource, config.settings.content)
+        # The latest posting as of ``day``, or else the first that is still to come.
         postings = postings_of(obligation.lines, day)[-1:] or postings_of(obligation.lines)[:1]
         return RecordStatus(
             item=item,

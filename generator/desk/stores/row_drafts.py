@@ -27,7 +27,7 @@ from generator.importer.import_row import RowDraft, TableSoFar
 from generator.read.folders.stored_files import record_stem, stored_files
 from generator.read.registers.village_mappings import item_mappings
 
-# The fields of a stored draft that hold its ``key``, ``shown`` and ``former_number``.
+# The fields of a stored draft that hold the ``key``, ``shown`` and ``former_number`` of its ``RowDraft``.
 _KEY = "#row"
 _SHOWN = "#shown"
 _NUMBER = "#number"

@@ -1,4 +1,8 @@
-"""Reads what villagers can see now from the folder that the web server serves."""
+"""Reads what villagers can see now from the folder that the web server serves.
+
+A "release" is one published copy of the site. For each record it stores "aspects": named values, such as the
+record's state and the digest of its lines in the register.
+"""
 
 from __future__ import annotations
 

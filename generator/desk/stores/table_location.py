@@ -2,6 +2,9 @@
 
 A document is a disclosure stored as YAML and not as a table. ``TableHints`` hold a village, item, period and
 slug.
+
+A "standing" item, such as the village's rules, has an "edition" for a year, and amendments to it. An "event",
+such as a meeting, is filed under its date.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Stores the uploads that are not submitted yet, one folder each, outside the repository."""
+"""Stores the uploads that are not submitted yet, one folder each, outside the repository.
+
+The desk's pages call an upload a "draft", and its URLs a "work". A "held" picture is one that is kept only
+until the clerk has redacted it.
+"""
 
 from __future__ import annotations
 

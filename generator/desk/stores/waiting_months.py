@@ -1,4 +1,8 @@
-"""Finds the submissions that a new month's opening balance rests on, and that are not approved."""
+"""Finds the submissions that a new month's opening balance rests on, and that are not approved.
+
+For example, if March still waits for review when April is uploaded, April must continue from the submitted
+March, and not from the published February.
+"""
 
 from __future__ import annotations
 

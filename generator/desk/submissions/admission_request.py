@@ -10,8 +10,10 @@ from generator.core.config.people import Person, is_key_name, is_place
 from generator.core.git.repository import GitRefusedError
 from generator.core.language import _
 
+# The prefix of a code: "review" (审核) in pinyin.
 _START = "shenhe-"
 _KIND = "ssh-ed25519"
+# What precedes an Ed25519 key in SSH's format: the length and name of its type, and the key's length.
 _KEY_HEAD = b"\0\0\0\x0bssh-ed25519\0\0\0\x20"
 _KEY_SIZE = 32
 _CHECK_SIZE = 4

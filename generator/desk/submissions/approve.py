@@ -303,7 +303,8 @@ class Approval:
         for name, blob in repository.changes(base, theirs).items():
             path = repository.repo_root / name
             display_path = self._record_roots.display_path(path)
-            # Words decide what a village shows, so only its own reviewer signs for them.
+            # A village's words.csv and mappings.yaml decide what its pages show, so only its own reviewer
+            # signs for them.
             is_mapping = roots.is_mapping(path) and (
                 path.name not in (WORDS, MAPPING_FILE) or path.parent in folders
             )
@@ -399,6 +400,7 @@ class Approval:
             repository = plan.record_root.repository
             if repository is None:
                 continue
+            # A move is (ref, new commit, old commit). A new commit of "" deletes the ref.
             refs = [(repository.branch(), plan.commit, plan.base)]
             if plan.theirs:
                 refs.append((f"{WAITING}{number}", "", plan.theirs))

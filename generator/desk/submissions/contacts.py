@@ -33,6 +33,7 @@ CONTACTS = DisclosureItem(
     written_checks={},
     is_document=True,
 )
+# Service numbers of the forms 12345, 95xxx or 96xxx (also with six digits), and 400 or 800 numbers.
 _HOTLINE = re.compile(r"12[0-9]{3}|9[56][0-9]{3,4}|[48]00[0-9]{7}")
 
 

@@ -1,4 +1,8 @@
-"""Deletes the desk's copies of private files once the files themselves are gone."""
+"""Deletes the desk's copies of private files once the files themselves are gone.
+
+"Parties" are the payees, handlers and approvers of a ledger. Each submission has a folder below held/, with
+the submitted files in new/.
+"""
 
 from __future__ import annotations
 

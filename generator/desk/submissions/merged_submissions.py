@@ -1,4 +1,9 @@
-"""Finds the submissions that a form merged into a later one, what it overwrote, and makes them wait again."""
+"""Finds the submissions that a form merged into a later one, what it overwrote, and makes them wait again.
+
+For example, a clerk types a row into a table that a colleague's submission has already changed. The new
+submission includes both rows, and the colleague's is withdrawn. If the new one is withdrawn in turn, the
+colleague's waits for review again.
+"""
 
 from __future__ import annotations
 
@@ -134,6 +139,7 @@ def _overwritten_rows(
         row = entered.get(key)
         label = _("No. {row}").format(row=join_list(key))
         if row is None or key not in after:
+            # The row was entered and is now gone, or it was deleted and is now back.
             if (row is None) != (key not in after) and row != was:
                 yield (_("{row} is gone") if row else _("{row} is back")).format(row=label)
             continue

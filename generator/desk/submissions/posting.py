@@ -30,6 +30,7 @@ from generator.read.folders.stored_files import record_key
 from generator.read.registers.publications_file import kept_register
 
 _POSTED_FROM, _POSTED_TO, _PLACE = POSTING_COLUMNS
+# The column that counts the publications of one table, from 1.
 _ATTEMPT = "次"
 
 
@@ -74,7 +75,7 @@ def superseded_paths(contents: SubmissionContents, number: str) -> set[str]:
     for other in list_beside(contents, stored.submission):
         if other.state is SubmissionStatus.LANDED:
             newest = dict.fromkeys(other.paths, other.name) | newest
-    # 本期无 is also replaced by any one of a period's several tables.
+    # A nil report is also replaced by any one of a period's several tables.
     periods = {record_key(path).rpartition("--")[0] for path in newest}
     replaced = {path for path in stored.submission.nil_paths if path.rpartition(".")[0] in periods}
     for table in changed:
@@ -151,4 +152,5 @@ def _rows(lines: list[str], header: list[str]) -> Iterator[tuple[int, dict[str, 
 
 
 def _is_about(row: dict[str, str], location: TableLocation) -> bool:
+    # The register's columns for the item and the period.
     return row.get("项目") in (location.item.title, location.item.name) and row.get("期间") == location.stem

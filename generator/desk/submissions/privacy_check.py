@@ -87,6 +87,7 @@ def validate_line(text: str, what: str, *, longest: int = LONGEST) -> str:
             _("{what} is too long: at most {count} characters").format(what=what, count=longest)
         )
     kinds = {unicodedata.category(character) for character in line}
+    # Control, format, surrogate and private-use characters, and line and paragraph separators.
     if kinds & {"Cc", "Cf", "Cs", "Co", "Zl", "Zp"} or UNSEEN.search(line):
         raise GitRefusedError(
             _("{what} contains line breaks or invisible characters; write it on one line").format(what=what)
@@ -138,6 +139,7 @@ def reject_party_names(
     stored = (path.read_bytes() for folder in folders for path in folder.glob(f"*{PARTIES_SUFFIX}"))
     lines: list[PartyLine] = []
     for content in (*stored, *handed_in):
+        # The second argument is the year of the dates, which does not matter here: only the names are used.
         lines += read_party_lines(content or b"", 1) or ()
     plain_note = plain(text)
     if any(

@@ -2,6 +2,9 @@
 
 publications.csv is the village's register of what was published when. A commitment is the salted hash of a
 list of persons, which proves the list after it is deleted.
+
+The register's columns are 项目 (item), 期间 (period), 次 (the number of the publication, from 1), 类型
+(kind), 审核 and 审核日 (reviewer and date of review), and 说明 (note).
 """
 
 from __future__ import annotations
@@ -72,7 +75,8 @@ def with_publication_lines(
             )
         item_names = (table.location.item.title, table.location.item.name)
         kind = cells.get("类型", "")
-        # The 本期无 that one of a period's several tables corrects is registered under the period alone.
+        # A nil report is registered under the period alone. For example, the table 2026-03--2 corrects the
+        # nil report of 2026-03.
         nil = (table.location.stem.partition("--")[0], RegisterKind.NOTHING_TO_REPORT)
         attempts = []
         for line in _lines(before):

@@ -1,4 +1,9 @@
-"""Finds the repositories and folders that hold a county's data, and resolves paths in them."""
+"""Finds the repositories and folders that hold a county's data, and resolves paths in them.
+
+A county has up to two "content roots": the public one, and the private one with the lists of persons. A
+"record root" is the repository that contains one of them or the settings, or the content root itself if git
+does not track it. "Parties" are the payees, handlers and approvers of a ledger.
+"""
 
 from __future__ import annotations
 
@@ -205,6 +210,8 @@ class RecordRoots:
         """
         public = self.content_roots()[0]
         if path.name in (WORDS, MAPPING_FILE) and path.is_relative_to(public):
+            # The file is directly in a village's folder, which has one or two levels: <township>/<village>,
+            # or an office of the county.
             return len(path.relative_to(public).parts) in (2, 3) and not is_outside(path, public)
         for private in self.content_roots()[1:]:
             if path.parent.name == INVOICES and path.suffix == ".csv" and path.is_relative_to(private):

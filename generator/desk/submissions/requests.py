@@ -1,7 +1,8 @@
 """Requests: the submissions that bring no tables, but ask for a posting or a revert.
 
-A request waits as a branch whose commit changes no file. Its files are worked out when it is signed, because
-other approvals write to the same register meanwhile. One that is signed on the spot has no branch or name.
+A posting records when and where a table was put on the notice board. A request waits as a branch whose commit
+changes no file. Its files are worked out when it is signed, because other approvals write to the same
+register meanwhile. One that is signed on the spot has no branch or name.
 """
 
 from __future__ import annotations
@@ -149,7 +150,7 @@ def store_request(
 
 
 def require_nameless(contents: SubmissionContents, stored: SubmissionRecord, reason: str) -> None:
-    """Refuse a reason that names a person on a submission's lists, or beside its ledgers."""
+    """Refuse a reason that names a person on a submission's lists, or a payee, handler or approver."""
     locations = list(map(contents.record_roots.locate, stored.message.paths))
     tables = contents.read([(stored.number, stored.commit, stored.message)]).get(stored.number, ())
     versions = [(table.location, text) for table in tables for text in (table.before, table.ours, table.now)]

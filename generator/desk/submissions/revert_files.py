@@ -2,6 +2,8 @@
 
 A table "follows" when its balances or totals are derived from a changed table and are recomputed with it. The
 register is a village's publications.csv.
+
+``publication_lines`` explains the register's Chinese column names.
 """
 
 from __future__ import annotations

@@ -88,7 +88,7 @@ class Submission:
     withdrawn_by: str = ""
     # The role of the author of a newer submission that replaces it.
     replaced_by: str = ""
-    # Those of ``paths`` that are declared 本期无.
+    # Those of ``paths`` that are nil reports (本期无), which have no file.
     nil_paths: tuple[str, ...] = ()
     # The other roles whose rows a form has merged into it.
     earlier_roles: tuple[str, ...] = ()

@@ -104,7 +104,7 @@ class SubmissionContents:
                 for entry in message.sheets:
                     location = self.record_roots.locate(entry.path)
                     record_root = self.record_roots.of(location.path)
-                    # 本期无 has no file, and so no branch where the lists are.
+                    # A nil report has no file, and so no branch where the lists are.
                     is_absent = entry.is_apart and entry.is_nil
                     tip = "HEAD" if is_absent else self.commit_in(record_root, number, commit)
                     request = (number, entry, location, record_root, record_root.name(location.path), tip)
@@ -197,6 +197,7 @@ class SubmissionContents:
     def _contents(
         self, requests: Sequence[_FileRequest]
     ) -> Iterator[tuple[bytes | None, bytes | None, bytes | None]]:
+        # All requests are for the same record root.
         repository = requests[0][3].repository
         if repository is None:
             for number, _entry, location, _root, name, _tip in requests:

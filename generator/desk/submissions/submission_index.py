@@ -174,6 +174,7 @@ class FinishedIndex:
         head = repository.tip("HEAD")
         archived = refs_below(repo_root, *ARCHIVES)
         new_refs = [ref for ref in archived if ref not in self._archived]
+        # History was only added to since the last reading, so it is enough to read what is new.
         has_grown = (
             self._head is not None
             and self._archived.items() <= archived.items()
@@ -205,6 +206,7 @@ class FinishedIndex:
 
 def villages_of(submission: Submission) -> Villages:
     """Return the folders, as display paths, of the villages that a submission changes."""
+    # village.yaml is directly in the village's folder, and a table is in its item's folder below that.
     return frozenset(
         path.rsplit("/", 1 if path.endswith(f"/{VILLAGE_FILE}") else 2)[0] for path in submission.paths
     )

@@ -110,6 +110,7 @@ _ENGLISH_NAMES = ENGLISH_TRAILERS | {
     BY_RULE: "By-Rule",
 }
 _CHINESE_NAMES = {english: name for name, english in _ENGLISH_NAMES.items()}
+# A reviewer's role, and the key's name in Chinese or ASCII brackets.
 _SIGNER = re.compile(r"(.+)(?:（| \()(.*)[）)]")
 # The spaces between the village, the item and the period of a title.
 _TITLE_GAP = re.compile(" (?![^（]*）)")

@@ -2,6 +2,8 @@
 
 A record root is a repository or folder with data files. The register is a village's publications.csv.
 ``over`` holds the paths whose conflicts the clerk has chosen to override.
+
+``publication_lines`` explains the register's Chinese column names; 编制 is the role that prepared a table.
 """
 
 from __future__ import annotations
@@ -260,6 +262,7 @@ def _continued(
         comma = _(", ")
         semicolon = _("; ")
     cells["编制"] = comma.join((*roles, cells["编制"]))
+    # The two dates are taken over together, and the place on its own.
     for names in (POSTING_COLUMNS[:2], POSTING_COLUMNS[2:]):
         if not any(map(cells.get, names)):
             cells |= {name: earlier.get(name, "") for name in names}

@@ -97,6 +97,7 @@ class Purge:
         moves: list[Move] = [(repository.branch(), new_head, head)]
         moves += [(ref, "", commit) for ref, commit in refs_below(repository.repo_root, SET_ASIDE).items()]
         for ref, tip in refs_below(repository.repo_root, WAITING_FOLDER, *ARCHIVES).items():
+            # In the main repository, an archived submission has a second commit, with the reason.
             moved = self._moved(tip, 2 if ref.startswith(DONE) and repository is main else 1)
             if moved is not None:
                 moves += [(ref, moved, tip)] if moved != tip else []

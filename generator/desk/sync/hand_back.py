@@ -35,7 +35,9 @@ from generator.publish.push.review_signatures import SIGNERS
 
 # The former tips of the main branch, for the technician. They are never sent.
 SET_ASIDE = "refs/cunwu-set-aside/"
+# The files that a commit creates to add a village.
 _FIRST_FILES = {"village.yaml", "publications.csv"}
+# A ref, its new commit and its old commit; "" where the ref does not exist.
 Move = tuple[str, str, str]
 
 
@@ -133,6 +135,7 @@ def _restore_lists(
     for commit in reversed(dropped):
         number = parse_message(commit.text).get(NUMBER)
         messages = list_notes(repository.repo_root, "-F", *number_greps(number), head) if number else ()
+        # The same approval in the lists' repository, which has the same message.
         twin = next((entry for entry in messages if entry.text == commit.text), None)
         if twin is None:
             continue

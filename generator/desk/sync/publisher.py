@@ -6,6 +6,10 @@ desk's write lock is held only while refs and files move here, never while the s
 
 A commit's signature covers its parents. So if the server rejects a commit, that commit and all later ones go
 back for review, and the old tip is kept under refs/cunwu-set-aside/.
+
+To "take back" or "hand back" a commit is to remove it from the main branch, so that its submission waits for
+review again; see ``hand_back``. "Lists" are lists of persons, which have a private repository. A publication
+is "owed" from just before a push until the server has published it.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""The services and caches that all routes share."""
+"""The services and caches that all routes share.
+
+A "packet" is the township accountant's list of one month's ledgers. "Places" are the folders of the villages
+or townships that an account covers. ``pool_desk`` describes the pool and the request process.
+"""
 
 from __future__ import annotations
 

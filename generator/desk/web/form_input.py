@@ -27,6 +27,7 @@ TEXT_LIMIT = 200
 _OWN_PATH = re.compile(r"/(?!/)[\w\-./?=&%+]*")
 PASSPHRASE_LIMIT = LONGEST
 _NAME_LIMIT = 80
+# Control characters, and the invisible ones that set the width or direction of text.
 _UNPRINTED = re.compile(r"[\x00-\x1f\x7f\u200b-\u200f\u2028-\u202e\u2060-\u2069\ufeff]")
 
 
@@ -165,7 +166,7 @@ def parse_submission_form(form: Mapping[str, str]) -> dict[str, str]:
 
 
 def picked_links(form: Mapping[str, str]) -> list[str]:
-    """Return the names of the thing and the meeting that were picked in the lists of ``link_lists``."""
+    """Return the names of the project or contract, and of the meeting, picked in ``link_lists``."""
     picked = [form[name] for name in ("link", "meeting") if form.get(name)]
     if not picked:
         raise BadFormError(_("Nothing is chosen yet. Go back and choose first."))

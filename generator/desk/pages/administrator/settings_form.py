@@ -97,6 +97,7 @@ class SettingEntry:
             return None
         values: list[str | dict[str, str]] = []
         for row in self.rows:
+            # Columns with keys are stored as a mapping, and a column without a key as a plain value.
             if keys[0]:
                 values.append({key: cell for key, cell in zip(keys, row, strict=True) if cell})
             else:
@@ -133,6 +134,8 @@ def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str,
         cells.append([cell if cell in known else _tidy(column, cell) for cell in posted])
     typed = [row for row in dict.fromkeys(zip_longest(*cells, fillvalue="")) if any(row)]
     seen = form.get(f"seen.{setting.key}")
+    # The form changes nothing if it lacks this setting, has the values that it was opened with, or has the
+    # values that are stored now.
     if seen is None or _digest(typed) in (seen, _digest(stored)):
         return SettingEntry(setting, stored, stored)
     return SettingEntry(setting, stored, tuple(typed), seen != _digest(stored))

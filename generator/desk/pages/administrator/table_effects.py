@@ -31,6 +31,9 @@ from generator.render.village.period.table_warnings import public_warnings
 
 # A threshold concerns every village but can only cause reminders, so a sample of villages is checked.
 _SAMPLE = 20
+# What can happen to a table: it is now withheld because of errors (offline), or no longer (online); its
+# subsidy scheme is no longer listed (unlisted); it shows names instead of only totals (named); its cells are
+# read differently (reread); or its public warnings change (reminded).
 Effect = Literal["offline", "unlisted", "online", "named", "reread", "reminded"]
 _REFUSALS: dict[Effect, str] = {
     "unlisted": N_("This subsidy has lists ({count}, such as {title}), so it cannot be removed or renamed"),
@@ -58,6 +61,7 @@ def refuse_personal_data(snapshot: CountySnapshot, new: CountyConfig, content: b
         office_lines(office_phones(config, snapshot.county)) for config in (snapshot.config, new)
     )
     allowlist = load_allowances(new.root)
+    # The last four digits of each removed office number, to find the files that may quote it.
     endings = {phone[-4:] for phone in before - after}
 
     def leaks(name: str, text: bytes, offices: frozenset[str]) -> int:
@@ -89,6 +93,7 @@ def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> Sett
     """Return what the settings ``new`` do to the tables; raises BadFormError if they do harm."""
     old, villages = snapshot.config, snapshot.county.villages
     has_limits = old.settings.thresholds != new.settings.thresholds
+    # Every n-th village, so that at most ``_SAMPLE`` are checked.
     tried = villages[:: len(villages) // _SAMPLE + 1] if has_limits else villages
     readers = [(PackageReader(config), config) for config in (old, new)]
     tables = defaultdict(list)
@@ -143,6 +148,7 @@ def _content_with(file: SourceFile, words: Collection[str]) -> bytes:
 
 
 def _effects(old: Resource, new: Resource | None) -> Iterator[Effect]:
+    # Between booleans, ``a > b`` means that ``a`` is true and ``b`` is false.
     if new is None or new.is_held_back > old.is_held_back:
         yield "offline"
     elif _is_listed(old) > _is_listed(new):

@@ -16,6 +16,7 @@ from generator.desk.web.app_context import current_context
 from generator.desk.web.file_responses import download
 
 evidence = Blueprint("evidence", __name__)
+# Media types by the first three bytes of a file.
 _PICTURE_TYPES = {b"\xff\xd8\xff": "image/jpeg", b"\x89PN": "image/png"}
 
 

@@ -1,6 +1,8 @@
-"""Routes on which the township and the auditor bring a bank's statement and work on the 调节表.
+"""Routes on which the township and the auditor bring a bank's statement and reconcile it with the ledger.
 
-An export is never kept: only what the importer makes of it is.
+A "sheet" is the bank reconciliation statement (调节表) of one month. An "export" is the file that came from
+the bank. It is never kept: only what the importer makes of it is. A "mark" is the public record that a month
+was reconciled with the bank.
 """
 
 from __future__ import annotations
@@ -39,6 +41,7 @@ from generator.read.formats.bank.statement_names import COLUMN_NAMES
 from generator.read.package_reader import PackageReader
 
 bank = Blueprint("bank", __name__)
+# The labels of the tick boxes with which a user overrides the refusal of a statement.
 _VOUCHED = {
     Override.NEW_ACCOUNT: N_("I have checked: this is a new account of the village"),
     Override.WHOLE: N_("I have checked: these are whole months, with no page missing"),

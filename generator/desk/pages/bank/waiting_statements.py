@@ -1,4 +1,8 @@
-"""Compares waiting bank statements with a village's books, and files them once their months are approved."""
+"""Compares waiting bank statements with a village's books, and files them once their months are approved.
+
+A statement "waits" in the township's packet (its batch of uploads) until the ledger of its last month is
+approved. To "file" it is to commit it to the village's private folder.
+"""
 
 from __future__ import annotations
 

@@ -88,7 +88,7 @@ class _ChangedTable:
             return
         for kind, row, changed in self._table.entered.by_line():
             figures = list(filter(self._is_figure, self._cells(kind, row, changed)))
-            # A running balance only follows from the amount beside it.
+            # A running balance changes only because an amount did, so quote it only if nothing else changed.
             figures = [cell for cell in figures if self._fields[cell.column].role != "balance"] or figures
             yield self._sentence(kind, row, figures) if figures else ""
 

@@ -1,4 +1,10 @@
-"""Turns a village's records, submissions and drafts into the entries of the board."""
+"""Turns a village's records, submissions and drafts into the entries of the board.
+
+A table is "owed" while it is due and has no record, and "on record" once it has one. A "nil" report (本期无)
+declares that a period had nothing to publish. A "request" is a posting or a revert that needs a reviewer's
+signature. A ``RecordKey`` is an item and a file stem, such as ("finance", "2026-03"). ``proof`` is what the
+desk knows of the public site.
+"""
 
 from __future__ import annotations
 
@@ -175,6 +181,7 @@ def _is_superseded(
     record = records.get(key)
     ending = f"/{key[0]}/{key[1]}"
     digests = [digest for path, digest in upload.seen.items() if record_key(path).endswith(ending)]
+    # The table did not exist when the draft saw it (an empty digest), and it exists now.
     if record is not None and record.name and not record.is_nil and digests and not any(digests):
         return True
     standing = (SubmissionStatus.WAITING, SubmissionStatus.LANDED)
@@ -220,6 +227,7 @@ class EntryMaker:
         busy = {key for key, group in in_progress.items() if any(entry.is_pressing for entry in group)}
         for key, record in records.items():
             is_in_month = month.start <= record.last_day <= month.end
+            # A record without a file name is a table that is still owed.
             if not record.name:
                 if key not in busy:
                     entries.append(self._owed(village, record))
@@ -327,6 +335,7 @@ class EntryMaker:
     ) -> bool:
         """Return whether later work replaces a returned submission; it never replaces recent typed rows."""
         is_recent = self._context.clock() - returned.moment <= timedelta(days=KEPT_DAYS)
+        # ``others`` are the submissions of the same table, newest first.
         is_followed = returned is not others[0]
         if key is None:
             return is_followed

@@ -19,11 +19,14 @@ from generator.render.parts.place_names import place_name
 from generator.render.village.year.ledger_charts import in_yuan
 from generator.render.village.year.month_bill import MonthBill
 
+# The ordinary Chinese numerals (一二三), as opposed to those written on cheques.
 _PLAIN = "1"
 _YEAR = re.compile(r"\d{4}(?=年)")
 _AMOUNT = re.compile(r"(?<![\d.,])(?P<sign>[-−]?)(?P<number>\d[\d,]*(?:\.\d+)?)(?P<scale>[万亿]?)(?=元)")
 _SCALES = {"": 1, "万": 10**4, "亿": 10**8}
+# Spaces next to a non-ASCII character, such as a Chinese one.
 _BLANK = re.compile(r"(?<=[^\x00-\x7f]) +| +(?=[^\x00-\x7f])")
+# Written numerals and their spoken forms: 一十五 is read 十五, and 二千 is read 两千.
 _SHORTER = (("^一十", "十"), ("^二$|^二(?=[万亿])|二(?=千)", "两"), ("〇", "零"))
 
 # What is read in a minute, slowly: in Chinese characters, and in the letters of an alphabet.
@@ -101,6 +104,7 @@ def loudspeaker_text(
 
 def _about(value: Decimal) -> str:
     """Return an amount in whole 元, and say so if that is not all of it."""
+    # Adding 0 turns a negative zero into 0.
     whole = value.quantize(Decimal(1), ROUND_HALF_UP) + 0
     figure = in_unit(plain_amount(whole), YUAN)
     return figure if whole == value else _("about {amount}").format(amount=figure)

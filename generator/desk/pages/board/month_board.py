@@ -1,4 +1,9 @@
-"""Arranges the entries of a person's villages as the month board: rows by whose turn it is, and a banner."""
+"""Arranges the entries of a person's villages as the month board: rows by whose turn it is, and a banner.
+
+An entry is one table in one state (see ``entries``), and a "turn" is who has to act next. The "packet" is the
+township accountant's view of one month's ledgers for all villages. An "office" is a county or township body
+that publishes records as a village does.
+"""
 
 from __future__ import annotations
 
@@ -161,6 +166,7 @@ def month_board(context: AppContext, snapshot: CountySnapshot, choice: Mapping[s
 
     own_places = place_titles(context.account.places if context.account else (EVERYWHERE,), snapshot)
     has_one_village = len(snapshot.county.villages) == 1 and not context.has_packet
+    # The month is a December that is over, and is not before the county began to publish.
     is_year_end = start <= month.end == Period.holding(month.end, "year").end < today
     months = _listed_months(recent, month, start, work)
     deadline = _deadline(context, snapshot, villages, month)
@@ -413,6 +419,7 @@ def _columns(entries: Sequence[BoardEntry], snapshot: CountySnapshot) -> tuple[l
         ),
     )
     has_rest = len(ordered) > _MOST_COLUMNS
+    # The column "Others" takes the place of the last item.
     return ordered[: _MOST_COLUMNS - has_rest], has_rest
 
 
@@ -428,6 +435,7 @@ def _row(
     cells: list[list[BoardEntry]] = [[] for _column in range(len(columns) + has_rest)]
     for entry in entries:
         if entry.item is not None and _is_in(entry, month):
+            # An item without a column of its own goes into the last one, "Others".
             cells[columns.index(entry.item.name) if entry.item.name in columns else -1].append(entry)
     ordered = sorted(entries, key=lambda entry: turns.index(entry.turn))
     pressing = [entry for entry in ordered if entry.is_pressing]

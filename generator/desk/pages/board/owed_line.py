@@ -1,4 +1,4 @@
-"""Completes an upload from the line of the board on which the clerk pressed 交表.
+"""Completes an upload from the line of the board on which the clerk pressed "Submit tables" (交表).
 
 The line supplies only what a sheet leaves unsaid. A sheet that names another village, item or period is read
 as what it says.

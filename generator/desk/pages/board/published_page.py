@@ -1,4 +1,8 @@
-"""Renders the page of a finished submission, and its posters."""
+"""Renders the page of a finished submission, and its posters.
+
+A "posting" records when and where a table was put on the village's notice board. ``record.line`` is the
+table's line in the village's publication register, which holds the posting.
+"""
 
 from __future__ import annotations
 
@@ -77,6 +81,7 @@ def _approved_page(context: AppContext, submission: Submission, problem: str) ->
     ]
     state = min((table.state for table in tables), key=lambda state: state.rank, default=None)
     pages = [(table.number, table.page) for table in tables if table.state in SHAREABLE]
+    # A submission of a village's phone numbers, which has no table.
     if not changed and (village := village_of(submission.paths[0], snapshot)):
         # The snapshot may be older than the approval.
         _path, _now, content = next(iter(context.office.details.tables_of(submission.name)))
@@ -139,7 +144,8 @@ def _present_versions(
     """Yield the title of each ``changed`` table, and the short name of its last approval since, or ""."""
     for path, title in zip(submission.paths, submission.titles, strict=True):
         if path in changed:
-            # Any table of the period replaces its 本期无.
+            # Any table of the period replaces a nil report (本期无), so those are compared by period, and all
+            # others by path.
             key = period_of if path in submission.nil_paths else str
             landed = (
                 neighbour

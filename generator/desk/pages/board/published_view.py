@@ -1,4 +1,9 @@
-"""Describes an approved submission: whether it is public, and how to tell the villagers."""
+"""Describes an approved submission: whether it is public, and how to tell the villagers.
+
+A "posting" records when and where a table was put on the village's notice board. It is stored in
+``record.line``, the table's line in the publication register. ``proof`` is what the desk knows of the public
+site.
+"""
 
 from __future__ import annotations
 

@@ -19,9 +19,11 @@ from generator.publish.releases.rollback_hold import still_held
 class State(StrEnum):
     """Where a table stands, the most pressing first."""
 
+    # The record has an error, or disagrees with another, and awaits a correction.
     HELD = "held"
     TAKEN_BACK = "taken-back"  # an approval that could not be sent to the server
     RETURNED = "returned"
+    # The table has changed since it was submitted, so the submission cannot be approved.
     STALE = "stale"
     BARRED = "barred"  # it waits for review, but no longer continues the published ledger
     DRAFT = "draft"
@@ -60,6 +62,7 @@ class State(StrEnum):
         return _RANKS[self]
 
 
+# The label, CSS class and icon of each state.
 _LOOKS = {
     State.HELD: (N_("Awaiting correction"), "held", "held"),
     State.TAKEN_BACK: (N_("Approval undone"), "overdue", "stop"),

@@ -29,7 +29,9 @@ _LARGEST_FIGURE = 10**12
 
 @answers.post("/works/<key>/rows")
 def row(key: str) -> Response:
-    """Store what a row is, or take that back: ``answer`` is C5=合计, or C5= to take it back."""
+    """Store what a row is, or take that back: ``answer`` is a cell and a word, such as C5=合计 (total), or
+    C5= to take it back.
+    """
     context = current_context()
 
     def edit(upload: Upload, form: Form) -> Upload:
@@ -93,7 +95,9 @@ def names(key: str) -> Response:
 
 @answers.post("/works/<key>/links")
 def link(key: str) -> Response:
-    """Store which thing and meeting an entry belongs to, if any, or take that back."""
+    """Store which project, contract or the like, and which meeting, a ledger entry belongs to, if any, or
+    take that back.
+    """
     context = current_context()
 
     def edit(upload: Upload, form: Form) -> Upload:

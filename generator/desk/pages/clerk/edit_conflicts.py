@@ -187,7 +187,7 @@ def _row_texts(upload: Upload) -> dict[str, str]:
 
 
 def _typed_fields(upload: Upload) -> dict[str, str]:
-    """Return a form's fields without those that the draft of a row keeps for itself."""
+    """Return a form's fields without the internal ones of a typed row, whose names begin with "#"."""
     return {name: text for name, text in (upload.document or {}).items() if not name.startswith("#")}
 
 

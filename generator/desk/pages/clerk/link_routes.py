@@ -1,4 +1,9 @@
-"""Routes on which a clerk says what a published entry belongs to, without correcting its month."""
+"""Routes on which a clerk says what a published entry belongs to, without correcting its month.
+
+A "link" ties a ledger entry to another record, such as its contract or the meeting that approved it. Links
+added here are stored in the village's private folder. A "gap" is a link that the audit rules looked for and
+did not find.
+"""
 
 from __future__ import annotations
 

@@ -78,6 +78,7 @@ def words(key: str) -> AnyResponse:
             chosen = text_field(form, f"column.{number}")
             columns.pop(heading, None)
             if chosen:
+                # The choice "-" leaves the column out.
                 columns[heading] = "" if chosen == "-" else chosen
         for field in form:
             kind, _dot, rest = field.partition(".")

@@ -2,6 +2,9 @@
 
 An upload ("work" in URLs and templates) is a clerk's files with all edits so far. ``following`` are existing
 tables whose balances are recomputed because of it. ``over`` are the paths whose conflicts are overridden.
+
+A "clash" is such a conflict. To "take up" a submission is to reopen it as a new upload. An "original" is the
+kept copy of the files that the clerk uploaded.
 """
 
 from __future__ import annotations
@@ -244,6 +247,7 @@ def _look_again(context: AppContext, imported: ImportedUpload, form: Mapping[str
     """Return the preview of an upload that has changed since it was shown: nobody submits it unseen."""
     upload = imported.upload
     shown = context.uploads.earlier(upload, request.form.get("version", ""))
+    # Nothing has changed since the preview, except that this same form was saved.
     if shown and replace(shown, version=upload.version, seen=upload.seen, form=form) == upload:
         # The second request of a double click, whose first may be submitting it now.
         return redirect(url_for("submit.show", key=upload.key))

@@ -1,4 +1,8 @@
-"""Says whether the lines of a register put a list's names on the site."""
+"""Says whether the lines of a register put a list's names on the site.
+
+The register is the village's publications.csv. A list of persons is "on display" between the first and the
+last day of the posting that its line records.
+"""
 
 from __future__ import annotations
 

@@ -77,7 +77,7 @@ def _published_files(village: VillageData, resource: Resource) -> list[Resource]
 
 
 def _totals(village: VillageData, files: Sequence[Resource]) -> EntityTotals:
-    """Return the totals of one period's files, with the balances of its idle books."""
+    """Return the totals of one period's files, including the accounts that have no entries in it."""
     [summary] = balances_by_period([village.summaries[file.path] for file in files])
     return in_yuan(summary)
 

@@ -1,6 +1,9 @@
 """The sums and sentences with which a table's public page begins, as texts for the reviewer.
 
 Nothing is added up here: the figures come from the models that the public page prints.
+
+That beginning is the page's "lead". A ``bill`` is a ledger's monthly statement: opening balance, income,
+expense and closing balance.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""The review page of a posting or a revert: what signing it will do."""
+"""The review page of a posting or a revert: what signing it will do.
+
+Both are "requests" (``asked``), which take effect when a reviewer signs them. A posting records when and
+where a table was put on the village's notice board.
+"""
 
 from __future__ import annotations
 

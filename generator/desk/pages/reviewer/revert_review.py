@@ -1,4 +1,8 @@
-"""What a reviewer is shown before she signs a revert: each table as it is, and as it will be."""
+"""What a reviewer is shown before she signs a revert: each table as it is, and as it will be.
+
+A table's ``base`` is its content before the submission, which the revert restores. "Parties" are the payees,
+handlers and approvers of a ledger's entries, which are kept private.
+"""
 
 from __future__ import annotations
 

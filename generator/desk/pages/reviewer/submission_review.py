@@ -1,4 +1,9 @@
-"""Describes each table of a submission for its reviewer, with what it changes and the clerk's notes."""
+"""Describes each table of a submission for its reviewer, with what it changes and the clerk's notes.
+
+"Parties" are the payees, handlers and approvers of a ledger's entries, which are kept private. A village's
+"words" are its custom categories, each with the standard one that it counts as. A table's "base" is the
+version that the submission was made from.
+"""
 
 from __future__ import annotations
 

@@ -107,7 +107,11 @@ def _without_receipt(payments: Sequence[LedgerEntry], rows: Sequence[RowCard]) -
 
 
 def _largest(summary: LedgerSummary, ledger: Ledger) -> Iterator[Remark]:
-    """Yield each entity's largest expense or, if the sums are neutral, its largest payment of any kind."""
+    """Yield each entity's largest expense or its largest payment of any kind.
+
+    The latter applies if the sums are "neutral": the page calls them money in and out, instead of income and
+    spending.
+    """
     sums = MoneySums([summary])
     wording = sums.choose(
         _("The period's largest payment {entity}"),

@@ -106,6 +106,7 @@ def _invitation_page(invited: Invitation, problem: str = "") -> str:
     return render_template(
         "invitation.html.j2",
         view=account_view(invited.account, snapshot),
+        # In groups of four characters, for typing into the authenticator app.
         secret=" ".join(re.findall("....", invited.code_secret)),
         code=qr_svg(setup, for_user(_("QR code for the authenticator"))) if setup else "",
         least=SHORTEST,

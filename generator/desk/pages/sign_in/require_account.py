@@ -1,4 +1,8 @@
-"""Lets a request through only with a session that has the right to it."""
+"""Lets a request through only with a session that has the right to it.
+
+If the session has ended, a form that was just filled in is "held": the sign-in page carries its fields, so
+that it can be sent again afterwards.
+"""
 
 from __future__ import annotations
 

@@ -23,8 +23,8 @@ OPEN_ROUTES = frozenset(
         "account.accept",
     }
 )
-# A route that is not listed is refused to everybody, as are those of the desk of one PC: 送出, bundles and
-# the enrolment of reviewers.
+# A route that is not listed is refused to everybody, as are those of the desk of one PC: pushing to the
+# server, git bundles and the enrolment of reviewers.
 ROUTE_ACTIONS = {
     "home.show": Action.OVERVIEW,
     "home.forms": Action.OVERVIEW,
@@ -168,6 +168,7 @@ def requested_folders(context: AppContext) -> Iterator[str]:
     arguments = dict(request.view_args or {})
     if (arguments.get("kind"), arguments.get("key")) == GUIDE:
         return
+    # In the address of a submission's preview, ``key`` names the submission and not a draft.
     if arguments.get("kind", UPLOAD) != UPLOAD:
         arguments["name"] = arguments.pop("key")
     if "key" in arguments:

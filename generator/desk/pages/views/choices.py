@@ -82,6 +82,7 @@ def _by_category(snapshot: CountySnapshot, items: Iterable[DisclosureItem]) -> l
     for title, members in groups.items():
         heading = translate_term(title) or _("What this county publishes")
         choices = tuple(Choice(item.name, translate_term(item.title)) for item in members)
+        # The group without a title has the items that the county chose.
         choice_groups.append(ChoiceGroup(heading, choices, is_folded=bool(title) and "" in groups))
     return choice_groups
 

@@ -170,6 +170,8 @@ def _rows_of(table: TableChange) -> tuple[RowsDiff, dict[Row, int]]:
     def named(row: RowAt) -> dict[str, str]:
         return dict(zip(difference.columns.names, row.cells, strict=True))
 
+    # By line: all new cells of each changed row, the former values of its changed cells, and the rows that
+    # somebody edited. The other rows "followed": only their balances, totals or numbers differ.
     later = {row.after.line: named(row.after) for row in difference.changed}
     former = {row.after.line: {cell.column: cell.before for cell in row.cells} for row in difference.changed}
     edited = {row.after.line for row in edits.changed if ("changed", row.after.line) not in edits.repeats}

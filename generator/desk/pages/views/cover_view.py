@@ -29,6 +29,7 @@ from generator.privacy.redact.receipt_format import Bar, ReceiptRejectedError
 from generator.read.formats.invoices.invoice import Invoice
 from generator.read.formats.ocr.reader import ocr_problem
 
+# Four corners in thousandths of the picture, such as "100,200 400,200 400,250 100,250".
 _POINTS = re.compile(r"[0-9]{1,4},[0-9]{1,4}(?: [0-9]{1,4},[0-9]{1,4}){3}")
 _SIDES = ("left", "right", "top", "bottom")
 _SCALE = 1_000

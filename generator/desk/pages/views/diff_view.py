@@ -36,6 +36,7 @@ class RowChangeView:
     @staticmethod
     def clauses(before: str, after: str) -> list[tuple[str, str]]:
         """Return two texts as pairs of passages, each the same in both or changed; no figure is cut."""
+        # Split after Chinese punctuation and line breaks.
         old, new = (re.split("(?<=[，；。！？\n])", for_user(text)) for text in (before, after))
         steps = SequenceMatcher(None, old, new).get_opcodes()
         return [

@@ -118,6 +118,7 @@ def _list(
         rows.append(tuple(cells))
     columns = tuple(field_view(column, column.name, "", []) for column in schema.fields)
     unused = (index for index in range(len(columns)) if all(row[index].is_spare for row in rows))
+    # In an empty list, the columns that the schema asks for stay in sight.
     spare = tuple(index for index in unused if filled or columns[index].name not in schema.short.ask)
     messages = tuple(map(finding_text, by_field[part]))
     # A list whose sum the form must state cannot be left empty.

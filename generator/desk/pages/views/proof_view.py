@@ -91,7 +91,7 @@ def changes_only_receipts(table: ImportedTable) -> bool:
 
 
 def status_of(table: ImportedTable, upload: Upload) -> str:
-    """Return 已核对 and by what, or 未核对 and why, in words that suit the clerk and the reviewer."""
+    """Return what the sums were checked against, or why they were not, for the clerk and the reviewer."""
     if table.is_proved or any(sums.differs for sums in table.verdict.tallies):
         return table.verdict.status(N_("the figure in the passbook or payment order"))
     if changes_only_receipts(table):
@@ -117,7 +117,9 @@ def _needs_figure(table: ImportedTable, sums: TableSums, upload: Upload) -> bool
 
 
 def headline(imported: ImportedUpload, doubt: str = "") -> str:
-    """Return what the clerk must do next; 都对上了 only if all is proved, and without a ``doubt``."""
+    """Return what the clerk must do next; "Everything matches" only if all is proved, and without a
+    ``doubt``.
+    """
     if any(cell_finding.finding.code == OUTSIDE for _file, cell_finding in imported.findings):
         return _("Another village's table cannot be submitted")
     if imported.questions:

@@ -1,4 +1,8 @@
-"""Finds the questions and citations that point to a row which a submission or a revert changes."""
+"""Finds the questions and citations that point to a row which a submission or a revert changes.
+
+A villager's question may be about a page or one of its rows. A citation is the mention of a project or
+contract in another record. Both are "references", which may point to the wrong row after a change.
+"""
 
 from __future__ import annotations
 

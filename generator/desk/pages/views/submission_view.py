@@ -1,6 +1,7 @@
 """Describes the submissions that wait for a reviewer.
 
-A submission is a branch with a clerk's changed tables.
+A submission is a branch with a clerk's changed tables. In a conflict ("clash"), ``ours`` is the table being
+submitted, and ``theirs`` is the other version. Empty content stands for a nil report.
 """
 
 from __future__ import annotations

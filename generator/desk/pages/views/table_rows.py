@@ -1,4 +1,7 @@
-"""The rows of a submitted table, each as a few lines that fit a phone."""
+"""The rows of a submitted table, each as a few lines that fit a phone.
+
+"Parties" are the payee, handler and approver of a ledger entry. They are stored privately, and not published.
+"""
 
 from __future__ import annotations
 

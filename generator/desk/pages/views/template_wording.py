@@ -1,4 +1,8 @@
-"""Makes the desk's templates print messages in the reader's language, and all other text as it is."""
+"""Makes the desk's templates print messages in the reader's language, and all other text as it is.
+
+A "lazy" message (``LazyText``) is a string that remembers its template, so that it can be translated when it
+is printed.
+"""
 
 from __future__ import annotations
 

@@ -52,6 +52,7 @@ _STATES = {
 _IDENTITY_CODES = frozenset(
     {"period-kind", "period-outside", "item-not-applicable", "schema-not-valid", "sheet-twice"}
 )
+# By finding code, the only answers that the clerk may give to what the row is.
 ALLOWED_ANSWERS = {
     "sheet-households": (Role.OTHER,),
     "sheet-month-differs": (Role.ENTRY,),

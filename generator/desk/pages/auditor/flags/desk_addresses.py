@@ -1,4 +1,7 @@
-"""The addresses of the worklist's pages at the desk, and the buttons that lead to the next step."""
+"""The addresses of the worklist's pages at the desk, and the buttons that lead to the next step.
+
+The package's docstring defines "flag", "red flag", "step" and "gone".
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Routes of the worklist: list the flags, ask, remind, answer and close."""
+"""Routes of the worklist: list the flags, ask, remind, answer and close.
+
+The package's docstring defines "flag", "red flag", "step" and "gone". To "note" a step is to write it to the
+village's log of questions.
+"""
 
 from __future__ import annotations
 
@@ -341,6 +345,7 @@ def step_form(
     status = 200
     if request.method == "POST":
         sent = request.form.get("version", "")
+        # A version is "<digest of the rows>-<number of steps>"; see ``version_of``.
         if sent.partition("-")[0] != version.partition("-")[0]:
             problem = _(
                 "Not noted: the rows have just changed. Look at them as they are now and send again; "

@@ -1,4 +1,7 @@
-"""Finds the questions that were put to a village, which are all that its clerk sees of the worklist."""
+"""Finds the questions that were put to a village, which are all that its clerk sees of the worklist.
+
+The package's docstring defines "flag", "step" and "gone".
+"""
 
 from __future__ import annotations
 

@@ -92,6 +92,7 @@ def _read_terms(words: Sequence[str]) -> list[_Term]:
 
 def _read_term(word: str) -> _Term:
     plain = unicodedata.normalize("NFKC", word)
+    # A word with a leading zero, such as the voucher number 0012, is searched for as text.
     amount = read_amount(plain) if re.search("[0-9]", plain) and not re.match("0[0-9]", plain) else None
     if amount is None:
         return _Term(word)

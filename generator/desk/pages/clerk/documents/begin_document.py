@@ -1,4 +1,8 @@
-"""Creates the draft of a document, prefilled from its source: a Word file, a sheet or pasted text."""
+"""Creates the draft of a document, prefilled from its source: a Word file, a sheet or pasted text.
+
+``hints`` are the document's village, item and period. A "statement" is a financial statement, such as a
+balance sheet.
+"""
 
 from __future__ import annotations
 

@@ -112,5 +112,6 @@ def period_choices(context: AppContext, item: DisclosureItem, hints: TableHints)
     if item.period_kind is None:
         return []
     year = context.day(context.snapshot()).year
+    # Next year, this year and the years before it, and the period that is already chosen.
     years = {*(str(year + 1 - back) for back in range(_YEARS)), hints.period}
     return [read_stem(text)[0] for text in sorted(years, reverse=True)]

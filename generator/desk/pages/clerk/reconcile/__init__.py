@@ -1,1 +1,3 @@
-"""The reconciliation page: what each row was taken for, her totals beside ours, the next question."""
+"""The reconciliation page: what each row was taken for, the sheet's totals beside the computed ones, and the
+next question for the clerk.
+"""

@@ -1,5 +1,8 @@
 """Sets the figures that a sheet states beside those computed from its rows, each with its source.
 
+``hers`` is a figure that the clerk's sheet states, and ``ours`` is the computed one. ``skipped`` are the
+cells that are not entries, such as the sheet's totals. A "witness" is a figure that confirms the sums.
+
 A line gets a tick or a cross only if it has both. Which figure of the sheet is meant is never guessed: it is
 one that equals ours or follows from the sheet's totals, or one that the import reported as wrong.
 """
@@ -93,7 +96,8 @@ def comparisons_of(table: ImportedTable, imported: ImportedUpload) -> list[Accou
             else _Ledger(table, sums, skipped).lines(last)
         )
         if upload.is_taken_up:
-            # The balances in a file of ours may be computed ones.
+            # The upload was made from a stored record, whose balances may be computed ones, so none of them
+            # is shown as the clerk's.
             lines = [replace(line, hers=None, ours=line.ours or line.hers) for line in lines]
         if sums.given is not None:
             hers = SourcedFigure(sums.given.amount, _("your figure"))
@@ -271,7 +275,7 @@ class _Ledger:
 def _stated_totals(
     skipped: _Skipped, sheets: Collection[tuple[str, str]]
 ) -> Iterator[tuple[str, SourcedFigure]]:
-    """Yield column and figure of each total in ``sheets``, the lowest first."""
+    """Yield column and figure of each total in ``sheets``, from the bottom of the sheet upwards."""
     for file, entry in reversed(skipped):
         if entry.role is Role.TOTAL and entry.is_understood and entry.row and (file, entry.sheet) in sheets:
             yield from ((name, _in_row(Decimal(text), entry.row)) for name, text in entry.amounts.items())

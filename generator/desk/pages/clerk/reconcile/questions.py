@@ -49,21 +49,31 @@ _WORD_DOUBT = "word-doubt"
 class QuestionTopic(StrEnum):
     """What a question is about. An earlier answer may settle or change the later questions."""
 
+    # The table is of a village for which the clerk may not submit.
     OUTSIDE = "outside"
+    # Whether to accept the importer's proposal of how to read the sheet.
     PROPOSAL = "proposal"
+    # The sheet's village, item or period.
     IDENTITY = "identity"
+    # What the debit and credit columns mean.
     SIDES = "sides"
     COLUMNS = "columns"
     ROW = "row"
     NAMES = "names"
     PICTURE = "picture"
     SUBTOTAL = "subtotal"
+    # The sheet covers only part of its period.
     SPAN = "span"
+    # The new sheet lacks rows that the stored table has.
     LOST = "lost"
+    # Whether the recipients of welfare may be named.
     WELFARE = "welfare"
+    # Which standard category one of the village's custom categories counts as.
     WORD = "word"
     FIX = "fix"
+    # Words in the sheet, such as a title, that the importer did not recognise.
     WORDING = "wording"
+    # The amount in the passbook or on the payment order, to compare the sums with.
     FIGURE = "figure"
     CATEGORY = "category"
     LINK = "link"
@@ -305,7 +315,11 @@ def _largest_guesses(upload: Upload, table: ImportedTable) -> set[tuple[str, str
 
 
 def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator[SheetQuestion]:
-    """Ask about an entry that is both the sum of those above it and what a total is short of."""
+    """Ask about an entry that may be a subtotal, and so be counted twice.
+
+    For example, the entries are 100, 200 and 300, and the sheet's total is 300. The last entry equals both
+    the sum of those above it and the excess over the total.
+    """
     records = [
         record for record in table.draft.records if (record.file, record.sheet) == (tab.file, tab.sheet)
     ]
@@ -334,6 +348,7 @@ def _entry(table: ImportedTable, record: Record, summary: str) -> AskedEntry:
     income, expense = (Decimal(record.cells.get(name) or 0) for name in sides)
     if item.ledger:
         kind, amount = (record.cells[item.schema.name_of(role) or ""] for role in ("kind", "amount"))
+        # This table has one column of amounts, and one that says on which side each amount is.
         income, expense = (Decimal(amount or 0) * (kind == side) for side in item.schema.rows.statement[1:3])
         item = item.ledger
     column = item.schema.name_of("category") or ""

@@ -34,7 +34,7 @@ class Tint(StrEnum):
 
     @property
     def word(self) -> str:
-        """Return what the column 这行是 says."""
+        """Return the text for the grid's column that says what a row is (这行是)."""
         return translate_message(_WORDS[self])
 
 

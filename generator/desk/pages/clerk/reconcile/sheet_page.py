@@ -1,4 +1,8 @@
-"""Draws the reconciliation page of an upload: one sheet, its totals, and one question."""
+"""Draws the reconciliation page of an upload: one sheet, its totals, and one question.
+
+A table is "proved" when its sums agree with an independent figure; see ``proof_view``. A ``Tab`` is one sheet
+of one uploaded file.
+"""
 
 from __future__ import annotations
 

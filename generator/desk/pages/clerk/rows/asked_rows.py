@@ -1,4 +1,8 @@
-"""Finds the page and the row that a villager asked about: chosen from lists, or pasted with her words."""
+"""Finds the page and the row that a villager asked about: chosen from lists, or pasted with her words.
+
+A "reference" is the text by which a question names a page. A row's reference is that of its page, a hyphen
+and the row's key.
+"""
 
 from __future__ import annotations
 
@@ -79,6 +83,7 @@ def referred_row(
     """
     slugs = [(village.slug, village) for village in villages]
     packages: dict[str, Package] = {}
+    # Each run of characters that may be a URL or a reference.
     for name in re.findall(r"[\w./#?=&%-]+", text, re.ASCII):
         # The site may be in a folder of its host, so try the name from each of its folders on.
         folders = name.split("/")

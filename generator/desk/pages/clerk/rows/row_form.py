@@ -44,6 +44,7 @@ def row_page(context: AppContext, draft: RowDraft, imported: ImportedUpload | No
     tables = TablesSoFar(context.office, config)
     so_far = tables.of(draft)
     rows = so_far.rows(item) or []
+    # The row as it is now; empty for a new row, which has no ``key`` yet.
     before = next((row for row in rows if key_of(item.schema, row) == draft.key), {})
     cells = {**before, **without_lost_number(draft, rows).cells}
     by_column: defaultdict[str, list[CellFinding]] = defaultdict(list)
@@ -98,6 +99,7 @@ def row_title(item: DisclosureItem, row: Mapping[str, str]) -> str:
 def _sections(draft: RowDraft) -> tuple[list[Field], list[Field], list[Field]]:
     """Return the columns that a new row needs, those of its progress, and the rest."""
     item, rule = draft.item, draft.item.things
+    # The columns that change as the row's matter progresses, such as its status or the amount paid.
     moving = {*status_columns(item), item.schema.name_of("answered")}
     if rule:
         amounts = (

@@ -79,6 +79,7 @@ def choose(village: str, item: str) -> str:
     empty = _empty_row(context, village, item)
     listed = TablesSoFar(context.office, context.snapshot().config).rows(empty.village, empty.item)
     answered = empty.item.schema.name_of("answered")
+    # Each row's draft, title and status, and whether it is a question without an answer.
     entries = [
         (
             draft,

@@ -98,6 +98,7 @@ def missing_rows(context: AppContext, submission: Submission) -> Iterator[RowDra
             key = key_of(item.schema, row)
             cells = {name: cell for name, cell in row.items() if cell != before.get(key, {}).get(name, "")}
             cells = without_worked_out(item, row, cells)
+            # The table already has every cell that the submission changed in this row.
             if cells.items() <= now.get(key, {}).items():
                 continue
             if key in before:

@@ -23,6 +23,7 @@ from generator.desk.web.form_input import text_field
 from generator.importer.links.link_choices import link_word
 from generator.subjects.finance.citations import Ref
 
+# A name, and the citation in Chinese or ASCII brackets that follows it.
 _NAME_AND_CITATION = re.compile(r"(.*)(（[^（）]+）| \([^()]+\))")
 
 
@@ -94,7 +95,9 @@ def thing_choice(
 def choices_by_role(
     context: AppContext, village: Village, item: DisclosureItem, stem: str
 ) -> dict[str, dict[str, str]]:
-    """Return what the fields 关联 and 变更 of the document ``stem`` may name, each value with its title."""
+    """Return what the link field (关联) and the amendment field (变更) of the document ``stem`` may name,
+    each value with its title.
+    """
     if not any(field.role in ("link", "changes") for field in item.all_fields):
         return {}
     snapshot = context.snapshot()

@@ -1,4 +1,8 @@
-"""Finds the waiting ledgers that cannot be approved because another month's balance changes."""
+"""Finds the waiting ledgers that cannot be approved because another month's balance changes.
+
+For example, April waits for review, and a correction of March changes the balance that April opens with.
+April is then "barred".
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 
 That file is the "register". A table's ``draft`` is its parsed content, and its ``target`` the file to be
 written. ``following`` are existing tables whose balances are recomputed because of the upload.
+
+The register's columns are 次 (attempt), 类型 (kind), 编制 (prepared by), 审核 and 审核日 (reviewer and date
+of review), 张贴起 and 张贴止 (first and last day on the notice board), 地点 (place) and 说明 (note).
 """
 
 from __future__ import annotations
@@ -208,6 +211,7 @@ def open_columns(tables: Iterable[ImportedTable]) -> frozenset[str]:
     """Return the posting fields (posted_from, posted_to, place) that some sheet leaves empty."""
     entries = [imported_table.entry for imported_table in tables if imported_table.entry is not None]
     wanted = {name: column for column, name in _FORM_FIELDS.items() if name != "role"}
+    # The default "x" keeps a column that a line does not have from counting as empty.
     return frozenset(
         name for name, column in wanted.items() if any(not entry.cells.get(column, "x") for entry in entries)
     )

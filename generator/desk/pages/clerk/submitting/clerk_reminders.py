@@ -2,6 +2,10 @@
 
 Notes stay in the public history, so a reminder is written without the values that it quotes. Where a value is
 a cell of its row, the note names the column, and the reviewer's page reads the cell from the table.
+
+A "reminder" is a warning of the import. A note has the finding's code, the row numbers and the message, as in
+``code [3, 5] text with {column}``. Findings that are "read back" become notes "by rule", and report values
+that the importer filled in.
 """
 
 from __future__ import annotations
@@ -31,9 +35,11 @@ _LISTED = 30
 _FOR_THE_CLERK = frozenset({"sheet-personal-column", "sheet-scheme-withheld"})
 # Placeholders that say where or how many.
 _POSITIONS = frozenset({"rows", "cells", "columns", "count", "line", "key"})
+# A cell, a column or a row, such as C5, C or 5.
 _POSITION = re.compile(r"[A-Z]{0,3}[0-9]{0,5}")
 _CELL = re.compile(r"\{([^{}]+)\}")
 _NOTE = re.compile(r"(\S+) \[([0-9、, ]*)\] (.*)")
+# A Chinese character or punctuation mark.
 _CHINESE = re.compile(r"[\u3001-\u9fff\uff01-\uff5e]")
 
 

@@ -127,7 +127,10 @@ def _own_rows(context: AppContext, submission: Submission, location: TablePath) 
 
 
 def period_of(path: str) -> str:
-    """Return a record's path up to its period, which the named files of one period share."""
+    """Return a record's path up to its period, which the named files of one period share.
+
+    For example, "folder/2026-03--name.csv" gives "folder/2026-03".
+    """
     folder, _slash, name = path.rpartition("/")
     return f"{folder}/{name.partition('.')[0].partition('--')[0]}"
 
@@ -135,7 +138,9 @@ def period_of(path: str) -> str:
 def rival_notices(
     context: AppContext, paths: Collection[str], nil_paths: Collection[str] = ()
 ) -> Iterator[str]:
-    """Yield a notice for each waiting submission that contradicts ours: one has a table, the other 本期无."""
+    """Yield a notice for each waiting submission that contradicts ours: one has a table, the other is a nil
+    report (本期无).
+    """
     text = _(
         "“{title}” from {role} waits for review too. "
         "For the same period, one says “nothing to report” and one has content. Ask which is right."

@@ -1,4 +1,8 @@
-"""Tells clerk and reviewer what a submission would do to the records that are already published."""
+"""Tells clerk and reviewer what a submission would do to the records that are already published.
+
+A "broken" table is one that would fail its checks after the change. 本期无 is a nil report: the declaration
+that a period had nothing to publish.
+"""
 
 from __future__ import annotations
 
@@ -227,6 +231,7 @@ def _order_notices(context: AppContext, submission: Submission, package: Package
 def _awaited(context: AppContext, submission: Submission) -> Iterator[Submission]:
     """Yield the unapproved submissions since ``submission``, and those sent back and not dismissed."""
     follow_ups = context.follow_ups()
+    # The newest submission of each set of paths.
     for latest in {latest.paths: latest for latest in reversed(context.submissions())}.values():
         is_owed = latest.is_sent_back and not follow_ups.get(
             submission_slug(latest.name), FollowUpKind.DISMISSAL

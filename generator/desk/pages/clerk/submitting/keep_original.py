@@ -1,7 +1,8 @@
 """Takes from an upload the part that one village's submission was made from, and stores it.
 
-A township's workbook may hold other villages' sheets, rows and hidden sheets: those are never copied into
-what the village is shown. Nor are identity, account and phone numbers.
+That part is the submission's "original", which reviewers and auditors compare the tables with. A township's
+workbook may hold other villages' sheets, rows and hidden sheets: those are never copied into what the village
+is shown. Nor are identity, account and phone numbers.
 """
 
 from __future__ import annotations
@@ -106,6 +107,7 @@ def _others(imported: ImportedUpload, village: Village) -> re.Pattern[str]:
     )
     names = {re.sub("(?<=..)(村|社区)$", "", other.name) for other in others}
     return re.compile(
+        # "(?!)" matches nothing, whereas an empty pattern would match every text.
         "|".join(re.escape(name) for name in sorted(names) if name not in village.name) or "(?!)"
     )
 

@@ -1,4 +1,7 @@
-"""Finds the periods that a village may declare 本期无 (nothing to report), and builds the declaration."""
+"""Finds the periods that a village may declare 本期无 (nothing to report), and builds the declaration.
+
+An "obligation" is one item that a village must publish for one period. It is open until it is published.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,8 @@
 """Tells apart the events of one item and one date, which begin at the same path, and files them side by side.
 
-A notice, a meeting or a list of one day is an event. Its path proves nothing about which one it is.
+A notice, a meeting or a list of one day is an event. Two meetings on 5 March both begin with the file stem
+2026-03-05, so the path does not tell whether the second corrects the first. If it does not, it is filed as
+2026-03-05--2.
 """
 
 from __future__ import annotations

@@ -85,7 +85,7 @@ def _check(context: AppContext, source: VillageMonth) -> MonthCheck:
 
 
 def _last_closing(books: Books, month: Period) -> Decimal | None:
-    """Return the balance before ``month``, carried over months of 本期无; None if a month is missing."""
+    """Return the balance before ``month``, carried over nil reports; None if a month is missing."""
     balances = books.once(village_balances)
     last = max((period for period in balances if period.end < month.start), default=None)
     if last is None or not books.covers(last.end, month.start - timedelta(days=1)):

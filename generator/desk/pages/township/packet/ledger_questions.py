@@ -1,4 +1,7 @@
-"""Finds the questions about a row's ledger. Those that need the sheet beside them link to its page."""
+"""Finds the questions about a row's ledger. Those that need the sheet beside them link to its page.
+
+A row is one village's month in the township's packet, which the package's docstring describes.
+"""
 
 from __future__ import annotations
 
@@ -106,7 +109,9 @@ def is_submitted(context: AppContext, source: VillageMonth) -> bool:
 
 
 def unproved_accounts(draft: DraftLedger, check: MonthCheck) -> list[SumsView]:
-    """Return the accounts whose passbook balance is needed. A matching statement proves an only account."""
+    """Return the accounts whose passbook balance is needed. A ledger with a single account needs none if it
+    agrees with the bank's statement.
+    """
     accounts = proof_of(draft.table, draft.upload).accounts
     if len(accounts) == 1 and check.bank.state is BankState.AGREES:
         return []

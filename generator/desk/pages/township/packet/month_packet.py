@@ -1,4 +1,7 @@
-"""Arranges the rows of a township's packet, and words its banner."""
+"""Arranges the rows of a township's packet, and words its banner.
+
+The package's docstring describes the packet. An "unplaced" file is one whose village or table is unknown.
+"""
 
 from __future__ import annotations
 

@@ -239,7 +239,7 @@ def answer_statement(number: int) -> Response:
 
 @packet.get("/bank/<village>/waiting")
 def waiting(village: str) -> str:
-    """Show a month's waiting statements, and their 调节表 against the unapproved ledger.
+    """Show a month's waiting statements, and their reconciliation (调节表) with the unapproved ledger.
 
     An auditor cannot open drafts, and so sees the comparison only after the ledger is submitted.
     """

@@ -1,4 +1,7 @@
-"""Builds a village's row of the packet: its reading, its marks and its first question."""
+"""Builds a village's row of the packet: its figures, its marks and its first question.
+
+The package's docstring describes the packet. A "mark" is the result of one comparison; see ``row_marks``.
+"""
 
 from __future__ import annotations
 
@@ -69,7 +72,7 @@ class PacketRow:
 
 
 def first_question(context: AppContext, source: VillageMonth) -> RowQuestion | None:
-    """Return the question that a row asks. A draft or 本期无 without one is ready to be submitted."""
+    """Return the question that a row asks. A draft or a nil report without one is ready to be submitted."""
     check = check_month(context, source)
     return next(
         chain(ledger_questions(context, source, check), statement_questions(source, check.bank)), None

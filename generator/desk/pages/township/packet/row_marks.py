@@ -1,6 +1,8 @@
 """Decides a row's three marks: the sheet adds up, continues last month, and agrees with the bank.
 
 A tick always stands for a comparison of two independent figures.
+
+In a compared line, ``hers`` is the figure that the sheet states, and ``ours`` is the computed one.
 """
 
 from __future__ import annotations
@@ -53,7 +55,7 @@ class SheetSums:
         self._accounts = [account.lines for account in comparisons_of(draft.table, draft.imported)]
 
     def figures(self) -> Figures:
-        """Return the reading of a ledger that an error holds back, if it has one account."""
+        """Return the figures of a ledger that an error holds back, if it has one account."""
         if len(self._accounts) != 1 or not self._accounts[0]:
             return Figures()
         opening, *others = self._accounts[0][: len(Figures._fields)]

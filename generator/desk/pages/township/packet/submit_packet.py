@@ -18,7 +18,7 @@ from generator.read.folders.find_files import LEDGER
 
 
 def submit_row(context: AppContext, source: VillageMonth) -> None:
-    """Submit a row's ledger or its 本期无; raises GitRefusedError."""
+    """Submit a row's ledger or its nil report; raises GitRefusedError."""
     if source.draft:
         _submit_ledger(context, source.draft)
     else:

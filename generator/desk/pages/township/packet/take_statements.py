@@ -78,6 +78,7 @@ def statement_in(
 
 def _may_be_corrected_ledger(context: AppContext, village: Village, export: CleanExport) -> bool:
     """Return whether a file without any account would be filed as evidence without a further question."""
+    # ``tail`` is the end of the account number.
     if export.tail or export.holder:
         return False
     source = next(village_months(context, [village], export.months[-1]))

@@ -1,4 +1,8 @@
-"""Gathers what the desk holds for one village's month: drafts, statements, and what is already submitted."""
+"""Gathers what the desk holds for one village's month: drafts, statements, and what is already submitted.
+
+本期无 is a nil report: the declaration that a month had nothing to publish. A draft's ``given_up`` paths are
+its tables that are not to be submitted.
+"""
 
 from __future__ import annotations
 
