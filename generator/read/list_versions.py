@@ -1,4 +1,8 @@
-"""Reads the earlier versions of a list of persons from the private repository's history."""
+"""Reads the earlier versions of a list of persons from the private repository's history.
+
+A list's *commitment* is its salted hash, which is public. A commitment *binds* the version that has that
+hash. A list is *sealed* once it has a salt and a commitment, and *forgotten* if only its commitment remains.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Finds the schema and the mappings with which an earlier version of a table was read."""
+"""Finds the schema and the mappings with which an earlier version of a table was read.
+
+A *mapping* is a saved answer that says which field each of a table's headings means. ``subject`` is the
+table's ``RecordPath``, and a *catalogue* holds the county's disclosure items with their schemas.
+"""
 
 from __future__ import annotations
 

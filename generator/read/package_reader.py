@@ -1,6 +1,8 @@
 """Reads all data files of one village into a ``Package``.
 
 The register is the village's publications.csv. A commitment is the salted hash of a list of persons.
+A record is *shown* if the publication log says that it was published, and *held back* if an error keeps it
+off the site. A *tie* is a file whose bytes are valid text in several encodings.
 """
 
 from __future__ import annotations
@@ -96,6 +98,7 @@ class PackageReader:
             (source_file, placed(source_file, self._config))
             for source_file in self._records(village, listing.files, findings)
         ]
+        # If two files claim one record, the file that should be kept must be read first.
         if len({(file.item, file.stem) for _listed, file in files}) < len(files):
             files.sort(key=lambda pair: self._precedence(pair[0]))
         for listed, file in files:
@@ -477,6 +480,7 @@ class PackageReader:
             findings=tuple(findings),
             committed=None if item.is_private else content,
         )
+        # The program writes canonical cells under a canonical name, so any other file was saved by a person.
         is_saved_by_hand = table.written is not None or file.name != f"{file.stem}.csv"
         if item.is_private and item.open_schemes and is_saved_by_hand:
             from generator.read.tables.stated_schemes import with_stated_scheme

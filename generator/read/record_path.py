@@ -208,4 +208,5 @@ def shown_subject(path: str, config: CountyConfig) -> RecordPath:
 
 def _village_in(folders: list[str]) -> str:
     """Return the village's folder ("township/village"), given the folders above an item's folder."""
+    # The last two folders, of which the content folder itself must not be one.
     return COUNTY if folders[-1:] == [COUNTY] else "/".join(folders[1:][-2:])

@@ -1,4 +1,8 @@
-"""Puts in order the files that hold parts of the same book in one period."""
+"""Puts in order the files that hold parts of the same book in one period.
+
+For example, 2026-03.csv may hold the first half of March's cash book, and 2026-03--2.csv the rest. The
+``books`` package defines *series* and *slug*.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Stops a committed record whose title or note says that it is not what its path says."""
+"""Stops a committed record whose title or note says that it is not what its path says.
+
+For example, a file in the folder of ledgers may be titled as a budget, or name another village.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,8 @@
 
 Only its owner and its account identify a book. Files that name the same book, or none, hold parts of that
 book, whatever their slugs and balances. The continuity check then reports an opening that does not connect.
+A file is *apart* if it is not joined to the others, as a copy is not. The ``books`` package defines *series*,
+*slug* and *book set*.
 """
 
 from __future__ import annotations

@@ -66,6 +66,8 @@ def _followed(ledgers: Sequence[Resource], book_columns: Sequence[str]) -> Itera
     is_by_book = False
     for _period, group in groupby(ledgers, key=lambda resource: resource.period):
         files = _with_earlier_owners(list(group), earlier)
+        # A file's ``book_label`` is the owner or account in its name. Once a village has such a file, its
+        # slugs no longer say which book a file continues.
         is_by_book = is_by_book or any(resource.filing.book_label for resource in files)
         before = _Before(last, files, book_columns) if is_by_book else None
         for index, file in enumerate(files):
@@ -140,6 +142,7 @@ def _with_earlier_owners(files: list[Resource], earlier: Collection[_Series]) ->
     present = {name for file in files for name in set(file.table.column(column))}
     if present <= known:
         return files
+    # A new owner is renamed only if exactly one owner of the same identity has disappeared.
     gone = _by_identity(known - present)
     renamed = {
         names[0]: gone[identity][0]

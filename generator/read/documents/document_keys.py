@@ -100,6 +100,7 @@ def has_checked_titles(item: DisclosureItem) -> bool:
 
 def main_list(parts: Mapping[str, TableSchema]) -> str:
     """Return the name of a document's main list, such as an election's candidates; "" if it has none."""
+    # The main list is the one that a new file asks for, and whose rows cannot be written at the top level.
     return next((name for name, schema in parts.items() if schema.short.ask and not schema.short.in_head), "")
 
 

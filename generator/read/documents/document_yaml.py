@@ -103,6 +103,7 @@ def document_text(
             for column in schema.fields:
                 if row.get(column.name) or (column.name in asked and column.is_required):
                     entry = _entry(column, row.get(column.name, ""), "    ", row_names)
+                    # The first key of a row has the list's dash in place of its four spaces of indentation.
                     add(field_name(part, number, column.name), [prefix + entry[0][4:], *entry[1:]])
                     prefix = "    "
     text = "\n".join(lines) + "\n" if lines else "{}\n"

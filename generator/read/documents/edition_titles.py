@@ -14,8 +14,10 @@ from generator.read.formats.cells.title_dates import without_times
 _DRAFT = MeaningWords("draft")
 _AMENDMENT = MeaningWords("amendment")
 _REVISED = MeaningWords("revised_text")
+# The names of a village's general rules, such as 村规民约, and of the committee that issues them.
 _GENERAL_NAME = lazy_regex(r"[村乡]规(?:民约)?|(?:[村居]民)?公约|[村居]民委员会|rules")
 _PLACE = lazy_regex(r"^.*(?:村|社区|village)")
+# Words that only identify an edition: a date, an ordinal, "revised" or "on trial".
 _EDITION = lazy_regex(
     r"第?[\d〇零一二三四五六七八九十]+ ?(?:年度?|[月日次版])|\d{4}|修[订正改][稿本]?|新|版|试行|征求|"
     r"\bas (?:revised|amended)[^)]*|revised|revision|amended|edition|version"

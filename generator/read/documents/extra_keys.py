@@ -96,6 +96,7 @@ def _fields_to_suggest(key: str, texts: Sequence[str], schema: TableSchema, pres
     is_election = bool(voters) or schema.name_of("votes") in present
     if is_election and (_NAMED.search(text) or _HEADED.search(f"{key}：{text}")):
         # The figures may also be those of another list: the voting rounds, or the seats to fill.
+        # The suggested keys mean candidates, round, name and votes.
         lists = [field.name for field in schema.fields if field.name in ("投票", "职数")]
         return "、".join(["候选人、轮次、姓名、得票", *lists])
     return "、".join(name for name in voters if name not in present and _PERSONS.fullmatch(text))

@@ -1,7 +1,8 @@
 """Expands a hand-written document into its full form, which has the schema's own keys and structure.
 
 Anything ambiguous is left as it was written, so that validation reports it. The "head" of a document is its
-top-level fields, and its "parts" are its lists.
+top-level fields, and its "parts" are its lists. ``top`` holds the head's values, and a schema's ``short``
+(``ShortForm``) says what a file may leave out or write elsewhere.
 """
 
 from __future__ import annotations

@@ -37,6 +37,7 @@ COUNT = lazy_regex("[0-9]{1,9}")
 # Matches labels that are not a candidate's name. A label that starts with a numeral names a group or a ballot
 # box, and one with a word such as 票 (votes) or 合计 (total) names a count.
 _NO_NAME = r"[第一二三四五六七八九十]|[^\d（(]*(?:[票选]|[合总小]计|人数|(?i:total|ballot|valid|vote))"
+# A name, its votes and a remark, as in "王明 301票 当选".
 _VOTES = lazy_regex(
     rf"(?!{_NO_NAME})([^\d:：]{{2,30}}?)(?:[得获以]|[:：（( ]*)(\d[\d,]*) ?(?:票|votes|$)(\D*)"
 )
@@ -95,6 +96,7 @@ def holds_votes(key: str, value: object, schema: TableSchema) -> bool:
     """
     if named_votes(value, schema):
         post = schema.field_named(schema.name_of("post") or "")
+        # The key names something other than a post, such as a round, or has only the usual words around one.
         return post.name not in caption_cell(key, schema) or "" in cores(folded(key), post.fillers)
     if isinstance(value, dict):
         return any(
@@ -169,6 +171,7 @@ class ListEntries:
             yield from self._running_text(path, value)
         elif named := named_votes(value, self._schema):
             for name, votes, remark in named:
+                # The keys mean name, votes and remarks.
                 cells = {"姓名": name, "得票": votes, "备注": _bare_remark(remark)}
                 yield row_of(cells, {}, self._document.line_of(*path, name), self._schema)
         elif isinstance(value, str):

@@ -1,6 +1,7 @@
 """Quotes the optional values of an election or of rules that cannot be read safely, instead of refusing them.
 
 A quoted value is published as it was written. It is not read, so no check or sentence depends on it.
+For example, a number of voters written as "about eight hundred" is moved to the remarks.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Assigns chapters and numbers to the hand-written articles of village rules."""
+"""Assigns chapters and numbers to the hand-written articles of village rules.
+
+A *passage* is a row of text that has no article number, such as a preamble. ``article_numbers`` defines an
+article's *label* and its *style*.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Writes a canonical cell into a sheet, in that sheet's own columns, language and notation."""
+"""Writes a canonical cell into a sheet, in that sheet's own columns, language and notation.
+
+A *canonical* cell has the program's own spelling, such as 2026-03-05 or 1200.00. A *model* is a stored entry
+whose spelling a new cell imitates, so that a sheet that writes 1,200.00 gets 3,400.00.
+"""
 
 from __future__ import annotations
 

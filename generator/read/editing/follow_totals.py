@@ -70,6 +70,7 @@ class SheetVersion:
         )
 
 
+# A way to compute a sum or a balance, which is applied to the old version and then to the new one.
 _Figure = Callable[[SheetVersion], Decimal]
 
 

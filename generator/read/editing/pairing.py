@@ -43,6 +43,7 @@ def paired_rows(schema: TableSchema, old: Sequence[Cells], new: Sequence[Cells])
     for new_index in unpaired_new:
         for old_index in unpaired_old:
             agreeing, differing = _compared(facts, old[old_index], new[new_index])
+            # At most one field differs, and at least two agree.
             if len(differing) <= 1 < len(agreeing) and person not in differing:
                 pairs[new_index] = old_index
                 unpaired_old.remove(old_index)

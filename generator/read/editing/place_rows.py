@@ -1,4 +1,7 @@
-"""Removes, moves and adds the rows of a sheet, so that it has one for each row of the next version."""
+"""Removes, moves and adds the rows of a sheet, so that it has one for each row of the next version.
+
+An *anchor* is an entry whose row stays where it is. New and moved rows are inserted next to an anchor.
+"""
 
 from __future__ import annotations
 

@@ -40,5 +40,6 @@ def named_line(row: Mapping[str, str], catalogue: Catalogue, language: str) -> d
     cells = {column: named_marker(cell, language) for column, cell in row.items()}
     if language == ENGLISH:
         # A title may be reworded in a translation, but the name of an item's folder stays.
+        # 项目 is the column that names the item.
         cells["项目"] = item_by_name(catalogue).get(cells["项目"], cells["项目"])
     return cells

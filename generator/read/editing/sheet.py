@@ -84,6 +84,7 @@ class CsvSheet(Sheet):
         self._ends = [source[len(source.rstrip("\r\n")) :] for _cells, source in written]
         self._usual_end = next(filter(None, self._ends), "\n")
         escaped = re.escape(separator)
+        # One cell as it is written, with or without quotation marks, and the separator after it.
         self._cell_pattern = re.compile(rf'( *"(?:[^"]|"")*+"|[^{escaped}]*){escaped}')
 
     def csv_text(self) -> str:
@@ -110,6 +111,7 @@ class CsvSheet(Sheet):
         cells = []
         for column in self._columns_of(row):
             cell = row.cells.get(column, "")
+            # Reuse the written form only if the line split into the stored cells, and this cell is unchanged.
             is_kept = len(sources) == len(stored) > column and stored[column] == cell
             cells.append(sources[column] if is_kept else self._quoted(cell))
         return self._separator.join(cells)

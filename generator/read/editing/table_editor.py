@@ -51,6 +51,7 @@ class TableEditor:
             if field.is_derived and self._is_filled_throughout(field.name)
         }
         self._closed_books = self._books_closed_in_entry()
+        # The entry of each row of the next version, with the stored entry that it continues, if any.
         self._placed: list[tuple[PlacedEntry, PlacedEntry | None]] = []
 
     def edit(self) -> SheetLayout:

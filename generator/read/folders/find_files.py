@@ -382,12 +382,15 @@ def _item_files(
         return
     display_path = config.display_path(folder)
     entries = _entries(folder, config, findings, folders)
+    # The public folder of a private item may hold tables of totals, which belong to another item.
     if versions[-1].is_private and not is_private:
         for entry in list(entries):
             file = SourceFile(entry.path, f"{display_path}/{printable(entry.name)}", item, entry.name, False)
             if (file := placed(file, config)).item != item:
                 entries.remove(entry)
                 yield file
+    # On the other side of its item, only two kinds of file are allowed: a list's commitment in the public
+    # folder, and a ledger's file of parties in the private one.
     if versions[-1].is_private != is_private:
         if versions[-1].is_private or item == LEDGER:
             suffix = PARTIES_SUFFIX if is_private else COMMITMENT_SUFFIX

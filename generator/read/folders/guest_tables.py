@@ -52,6 +52,7 @@ def has_guest_shape(rows: Sequence[Sequence[str]], host: DisclosureItem, guest: 
         if sum(map(bool, named)) > 1 and any(field.role in _SINGLE_ROLES for field in filter(None, named)):
             return False
         known = [field.name for field in map(of_guest.field_called, cells) if field]
+        # This row is the header if it names several of the guest's columns, or one in a table of two columns.
         if len(set(known)) > 1 or len(known) > 2 or (known and max(map(len, rows)) == len(cells) == 2):
             # Look below this row too: the header may have a second row, and a date column may have an
             # unrecognised heading.

@@ -1,4 +1,9 @@
-"""Looks up in the publication log which versions of a record have been published."""
+"""Looks up in the publication log which versions of a record have been published.
+
+The *edition of the readers* identifies the version of the reading rules that published a file; see
+``stored.reading_options``. A record's *aspects* are the "key=value" text in which the log says how it was
+shown.
+"""
 
 from __future__ import annotations
 
@@ -160,6 +165,7 @@ class ShownFiles:
 
 def _name(path: str) -> str:
     """Return "village/file name", which stays the same when a village or a table moves to another folder."""
+    # The path ends in village/item/file, of which the item is left out.
     return "/".join(canonical_path(path).split("/")[-3::2])
 
 

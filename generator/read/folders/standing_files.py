@@ -1,4 +1,9 @@
-"""Finds the file that holds a record, and chooses one if several files name the same period."""
+"""Finds the file that holds a record, and chooses one if several files name the same period.
+
+Such files are *twins*, as 2026-10.csv and 2026年10月.csv are, and the chosen one is the *standing file*. A
+*further book* is not a twin: it is named after another owner or account, such as cash beside bank, and gets a
+canonical name such as 2026-10--book-cash.csv.
+"""
 
 from __future__ import annotations
 

@@ -12,7 +12,9 @@ SEPARATORS = ",\t;，；|"
 _HEAD_CHARACTERS = 20_000
 _HEAD_ROWS = 20
 _FIGURE = re.compile(r"[-\d\s.,/]+")
+# A heading has no separator, no colon and no long number.
 _NO_LABEL = re.compile(r"[,\t;:：]|(?:\d[ -]?){6}")
+# Spaces, except those between two ASCII characters.
 _SPREAD = re.compile(r"(?<![!-~])\s+|\s+(?![!-~])")
 
 

@@ -5,6 +5,8 @@ UTF-8 is the format. The encoding of any other file is a guess, which charset-no
 A guard searches all of the ``searchable_texts``. Code that rewrites a file calls ``encoded_like``, which
 falls back to UTF-8 rather than write bytes with two readings. A new version of the library may guess
 differently, so the tests score it on a seeded corpus.
+
+A *reading* is the text that one encoding gives. A *tie* is a file with several equally likely readings.
 """
 
 from __future__ import annotations

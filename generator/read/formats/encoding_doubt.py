@@ -1,4 +1,7 @@
-"""Explains why a file has no single reading, without quoting a personal value."""
+"""Explains why a file has no single reading, without quoting a personal value.
+
+A *reading* is the text that one encoding gives; see ``decode_text``.
+"""
 
 from __future__ import annotations
 

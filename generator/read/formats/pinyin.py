@@ -81,6 +81,7 @@ def common_characters(more: str = "") -> dict[str, str]:
 
 
 def _is_common(character: str) -> bool:
+    # The common characters are level 1 of GB 2312, whose first bytes are 0xB0 to 0xD7.
     return b"\xb0" <= character.encode("gb2312", "replace") < b"\xd8"
 
 

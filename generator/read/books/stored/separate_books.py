@@ -1,6 +1,9 @@
 """Keeps apart the books of one name that versions up to 0.7 told apart by their files and balances.
 
 Such a book keeps its figures, with a doubt, until its file is edited, named or made to connect.
+
+The ``books`` package defines *book*, *series* and *slug*. A file *connects* if it opens with the balance at
+which the file before it closed.
 """
 
 from __future__ import annotations

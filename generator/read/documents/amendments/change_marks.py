@@ -106,10 +106,12 @@ def read_number(text: str) -> ArticleNumber:
     label = read_label(text.replace("_", " ").strip())
     if label is None:
         return ()
+    # A label with only a letter, such as (a), does not cite an article.
     has_numerals = label.style == NAMED or "1" in label.style or not label.style.isascii()
     if not has_numerals:
         return ()
     if not label.rest:
         return label.number
+    # An inserted article has a letter after its number: 2a gives (2, 1).
     is_inserted = len(label.rest) == 1 and label.rest.isascii() and label.rest.isalpha()
     return (*label.number, ord(label.rest.lower()) - ord("a") + 1) if is_inserted else ()

@@ -1,4 +1,7 @@
-"""Finds the columns of a table by polling station that may not be a candidate's."""
+"""Finds the columns of a table by polling station that may not be a candidate's.
+
+A *count* is a column of ballots or voters, such as the total, that could be mistaken for a candidate.
+"""
 
 from __future__ import annotations
 

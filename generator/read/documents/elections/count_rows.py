@@ -196,6 +196,7 @@ def _label_sums(
         name = cell_of(entry.row, "candidate", schema)
         race = (entry.round, entry.post)
         scopes = (race, entry.round)
+        # Nothing else in the record shows that this row is a person.
         is_open = not entry.label and name not in stated and not describes_person(entry.row, schema)
         if is_open and 0 < highest[race] < votes:
             is_sum = any(
@@ -245,6 +246,7 @@ def _wrong_totals(entries: Sequence[_Entry], head: TableSchema, parts: _Parts) -
     sums: dict[object, Counter[str]] = defaultdict(Counter)
     totals: list[tuple[_Entry, Sequence[object]]] = []
     for entry in (entry for entry in entries if COUNT.fullmatch(entry.votes)):
+        # A section is the rows since the previous total. The scope () is the whole tally.
         section = len(totals)
         scopes = ((), entry.round, (entry.round, entry.post), section)
         if is_total_label(entry.label):

@@ -49,6 +49,7 @@ _PLAIN_WORDS = (
 )
 _PLAIN_WORD = lazy_regex(f"(?:{'|'.join(sorted(_PLAIN_WORDS, key=len, reverse=True))})s?")
 _NUMBER = lazy_regex(r"\d+(?:年度?|st|nd|rd|th)?")
+# A village's name, with any province, county or township before it.
 _PLACE = lazy_regex(r"^\W*(?:\w{1,3}?(?:[省市县区镇乡]|街道)){0,4}\w{1,3}?(?:村|社区)|\b[a-z]+ village\b")
 
 

@@ -18,6 +18,7 @@ _POST = (
     r"副?主任|妇女委员|委员(?!会)|副?[理监]事长|[理监]事(?!会)"
     r"|(?i:\b(?:(?:deputy|vice)[ -])?chair(?:man|woman|person)?s?\b|\bmembers?\b)"
 )
+# The names follow the post in 主任：周某甲, and precede it in 周某甲当选主任 or 周某甲（主任）.
 _AFTER_POST = lazy_regex(rf"(?:当选)?{_BODY}(?P<post>{_POST})(?:\s*[:：为是]\s*|\s+)(?P<names>.+)")
 _BEFORE_POST = lazy_regex(rf"(?P<names>.+?)(?:当选为?{_BODY}|\s*[(（])(?P<post>{_POST})[)）]?")
 # Official notices space out short words, as in 主　任：王　明, so that their lines align.

@@ -21,6 +21,7 @@ _OUT_OF = lazy_regex(r"\d+\s*选(?=\s*\d)")
 _NUMERALS = {"两": "2"} | {word: str(number) for number, word in enumerate("一二三四五六七八九", 1)}
 _NUMBER = r"\d{1,2}|[一二两三四五六七八九](?=[名人位席])"
 _ENGLISH_POSTS = ("deputy chair", "vice chair", "chair", "member")
+# The other words that a line of seats may have. A line with any further word is not read.
 _FILLERS = lazy_regex(
     r"村民委员会|村委会|应选|名额|职数|人数|候选人|成员|本次|本届|选举|其中|得票|情况|合计|[村共计名人位席为和及]"
     r"|\b(?:seats?|votes?|for|to|be|elect(?:ed)?|and|total|candidates)\b|[\W_]"

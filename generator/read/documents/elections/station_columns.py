@@ -78,6 +78,7 @@ def _without_subtotals(keys: Sequence[str], counts: Sequence[_Counts]) -> list[s
     kept: list[str] = []
     for key in keys:
         filled = [row_counts for row_counts in counts if key in row_counts]
+        # The numbers of preceding columns that this column may add up. Each row rules some of them out.
         widths = set(range(2, len(kept) + 1))
         for row_counts in filled:
             sums = accumulate(row_counts.get(earlier, 0) for earlier in reversed(kept))

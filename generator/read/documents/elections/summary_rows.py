@@ -1,4 +1,8 @@
-"""Questions a candidate who may be a count: by the label, the position, or the sums of the other rows."""
+"""Questions a candidate who may be a count: by the label, the position, or the sums of the other rows.
+
+A *count* is a figure that is not a candidate's votes. For example, a row with 500 below candidates with 300
+and 200 may be their total. A row with 100 may be the *margin*, by which the first leads the second.
+"""
 
 from __future__ import annotations
 
@@ -118,6 +122,7 @@ def _summaries(votes: Sequence[int], ballots: Sequence[int]) -> Iterator[tuple[i
     if last and whole - last in ballots and not is_sum_or_margin:
         # The rows above have used up the ballots, so the last row may count the blank or spoilt ones.
         yield len(votes) - 1, "candidate-or-count"
+    # ``first`` and ``second`` are the two highest figures so far, and ``above`` is the sum of all so far.
     second, first = sorted(votes[:2])
     above = first + second
     is_ranked = votes[0] >= votes[1]

@@ -154,6 +154,7 @@ class TallyNotes:
         return post if self._has_only_usual_words("".join(filter(str.isalnum, rest))) else ""
 
     def _has_only_usual_words(self, text: str) -> bool:
+        # Nothing remains once the schema's ``fillers``, the words that may surround a post, are removed.
         return "" in cores(folded(text), self._schema.field_named(self._post).fillers)
 
     def _awaits_title(self) -> bool:

@@ -218,6 +218,7 @@ def _named_rows(
         text = _BODY.sub("", text)
     known = sorted({*names, *posts} - {""}, key=len, reverse=True)
     pieces = re.split(f"({'|'.join(map(re.escape, known))})", folded(text))
+    # The split alternates between other text and the names and posts that it found.
     words = pieces[1::2]
     others = re.findall(r"[^\W\d]+", " ".join(pieces[::2]))
     fillers = (*field.fillers, *keys_of(field, head))

@@ -13,6 +13,7 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.read.documents.prose.days import CLAUSE, DAY, SENTENCE, day_in, with_numeric_days
 from generator.read.formats.cells.simplified import simplified
 
+# The names of the fields for the date of adoption and the effective date.
 ADOPTION = "通过日期"
 START = "施行日期"
 # The patterns match a clause without its spaces, and with @ in place of its date.

@@ -34,6 +34,7 @@ _EVENTS = {
     "施行": re.compile("施行|实施|执行|生效|[Ee]ffect"),
 }
 _PLANNED = lazy_regex("[将拟]于")
+# Words such as "according to", after which a date belongs to a cited document.
 _CITING = lazy_regex("(?:根据|依据|按照|通报了?|传达了?)[^《于]{0,12}$")
 # Matches a clause whose subject is a former text, such as 原村规民约 (the former rules).
 _FORMER_TEXT = lazy_regex(r"\s*[原旧][有来版]?的?(?:《|\w{0,3}[约章])")
@@ -44,6 +45,7 @@ _OTHER_EVENT = lazy_regex(
     r"|(?:去年|上年|上月|此前|之前|以前|曾经?)[^，。；]{0,12}(?:会议|大会|表决|选举|投票)|原定|预选|海选"
 )
 _THIS_EVENT = lazy_regex("[本这此][次届]|今天|今日|现在|改[为在到]|正式(?:选举|投票)")
+# One or more signers' roles, such as recorder, teller or accountant, each with a colon and a name.
 _SIGNERS = lazy_regex(
     r"(?:(?:记录|记录员|监票|总监票|计票|唱票|制表|填表|编制|审核|复核|负责|单位负责|财务负责|会计|会计主管|主管会计|出纳|"
     r"报账员|理事长|监事长|签字|签名)人?(?:\(?签[字名章]\)?)?:[^:，,。0-9]{0,14}?)+"

@@ -19,6 +19,7 @@ from generator.read.formats.cells.normalise_label import normalise_label, withou
 from generator.read.formats.office.text_blocks import Paragraph
 
 Lines = Sequence[tuple[int, Paragraph]]
+# The name of the field for the body that issued a document.
 ISSUER = "发布"
 _MOST_LINES = 8
 _LINE_LENGTH = 80
@@ -26,6 +27,7 @@ _LINE_LENGTH = 80
 NOTICE_KINDS = ("通知", "公告", "通告", "启事", "提醒", "告知书", "倡议书", "公示", "告示", "提示", "通报")
 _KINDS = (*NOTICE_KINDS, *"书信函约表令", "章程", "办法", "制度", "规定", "细则", "须知", "方案", "报告")
 _KINDS += ("决议", "决定", "纪要", "记录", "结果")
+# An official reference number, such as 青村发〔2026〕3号.
 _FILE_NUMBER = lazy_regex(r"\(?[^,。:]{0,16}(?:[〔\[【(]\d{4}[〕\]】)]|\d{4}年第)第?\w{1,5}号\)?")
 _AFTER_TITLE = lazy_regex(r"\([^()]{1,10}\)|第\w{1,4}号")
 _ANNEX = lazy_regex(r"附件?\d*:?")
@@ -33,6 +35,7 @@ _NAME = r"(?!特此|[报送到经可应并再])[^,。;:!的报找由请]{0,40}"
 _ORGANISATION = lazy_regex(
     rf"{_NAME}(?:[委事协工]会|委员会|[两党村居工]委|总支|政府|经济组织|中心|小组|公司|社区|[部局厅处所站办室社院校队])"
 )
+# The words around a signer's name: a note such as (盖章) (seal), or a label such as 发布单位: (issued by).
 _SEAL = lazy_regex(r"\(?(?:盖章|公章|签章|代章|章)\)?$|\(?宣\)?$|^\w{0,4}(?:单位|机关|机构)(?:\(\w{1,2}\))?:")
 _DAY_LABEL = lazy_regex(r"(?:落款|发布|发文|成文|公告)?(?:日期|时间)[:：]\s*$")
 
@@ -77,6 +80,7 @@ def read_masthead(lines: Iterable[tuple[int, Paragraph]]) -> Masthead:
         (position for position, text in enumerate(texts) if _FILE_NUMBER.fullmatch(text)), -1
     )
     first_texts = texts[: max(number_position, 1)]
+    # A letterhead is the issuer's name followed by 文件 (document).
     letterhead = [head[position] for position, text in enumerate(first_texts) if text.endswith("文件")]
     # ``above`` ends with the reference number, and is empty if there is none.
     above = [entry for entry in head[: number_position + 1] if entry not in letterhead]

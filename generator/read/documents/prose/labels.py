@@ -1,4 +1,8 @@
-"""Decides by counting which numerals at the start of lines are labels, and not quantities or references."""
+"""Decides by counting which numerals at the start of lines are labels, and not quantities or references.
+
+For example, "3. Sweep the road" begins with a label, and "3 metres from the ditch" does not.
+``article_numbers.Label`` defines a label's ``style``, ``is_clear`` and ``is_set_apart``.
+"""
 
 from __future__ import annotations
 
@@ -69,6 +73,8 @@ def _separate_figures(candidates: Labels, lines: Sequence[Paragraph]) -> None:
         label = candidates[position]
         number = label.number[0]
         following = candidates[positions[order]].number if order < len(positions) else (0,)
+        # A 1 opens a list if the last number was not 1, and the next label begins with 2 but is not point
+        # 2.1.
         opens_list = number == 1 != last and following[0] == 2 and following != (2, 1)
         continues_list = number == last + 1 > 1 and following[0] != number
         if label.style == "1":

@@ -1,4 +1,7 @@
-"""Works out which lines of village rules are headings, and which begin an article."""
+"""Works out which lines of village rules are headings, and which begin an article.
+
+The ``prose`` package defines *label*, *style*, *count*, *point* and *passage*.
+"""
 
 from __future__ import annotations
 
@@ -128,6 +131,7 @@ def _outermost_style(labels: Labels, lines: _Lines) -> str:
         return NAMED
     style = next(iter(firsts), "")
     # A preamble may have a list of its own, which ends before 一、 begins.
+    # The style "一" is that of labels in Chinese numerals.
     start = firsts.get("一", 0)
     has_ended = all(index < start for index, label in labels.items() if label.style == style)
     if start and has_ended and labels[start].number == (1,) and lines[start - 1].text.endswith("。"):

@@ -1,4 +1,7 @@
-"""Splits a line that holds several articles, as text copied from a web page often does."""
+"""Splits a line that holds several articles, as text copied from a web page often does.
+
+The ``prose`` package defines *label*, *style* and *count*.
+"""
 
 from __future__ import annotations
 

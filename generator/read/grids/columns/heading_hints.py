@@ -8,6 +8,7 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.read.grids.columns.column_contents import ColumnCells, Figures
 from generator.read.grids.heading.header_rows import HeadingLabel
 
+# Actually paid or received.
 PAID = lazy_regex("实发|实付|实领|实得|实补|实拨|实兑|实际(?:发|付|支付|领|兑|到|拨)|到手|到[账帐]|打卡|净发")
 # Due, applied for, approved or planned.
 DUE = lazy_regex("应发|应付|应补|应领|应得|应兑|应拨|申请|申报|核定|计划")

@@ -37,6 +37,7 @@ class RowKind(StrEnum):
     LONE = "lone"  # a single filled cell, where a record has several
 
 
+# A total's label with an optional scope, such as 合计, 本页小计 (page subtotal) or 本年累计 (year to date).
 _TOTAL = lazy_regex(
     r"(?:(?:本|全|当|上|下|第?[一二三四五六七八九十0-9]+)?(?:页|月份?|季度?|期|年度?|半年|村|镇|县|组|表|社|户)?)?"
     r"(?:发生额|收入|支出|收支)?(?:及余额|及结余)?(?:小计|合计|总计|共计|累计|总合计)(?:\(.*\))?:?"

@@ -10,6 +10,7 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.grid import BLANK, Cell, Grid, Kind, text_cell
 from generator.read.formats.cells.normalise_label import normalise_label
 
+# The place values from left to right, ending with yuan (元), tenths (角) and cents (分).
 _PLACES = "千百十亿千百十万千百十元角分"
 _CAPITALS = str.maketrans("仟佰拾圆", "千百十元")
 _MIN_PLACES = 4

@@ -15,6 +15,7 @@ from generator.read.formats.cells.row_words import proposed_role
 from generator.read.grids.heading.row_kinds import POINTS_DOWN, RowKind, role_of
 from generator.read.grids.heading.split_tables import SheetTable, whole_row_text
 
+# Labels of the period that a table covers. 公示期间 (display period) is not one.
 _TIME = "所属(?:期间?|月份|时间|季度|年度)|(?<!公[示开])期间|(?:发放|补贴)(?:月份|时段|季度)|期别"
 _OF_TIME = lazy_regex(f"(?:{_TIME}|[本此]表[为是系])$")
 _SCHEME = "(?:补贴|补助|资金)(?:项目|名称|类型|种类)"
