@@ -86,8 +86,7 @@ class FolderReport:
     counts: Counter[str] = field(default_factory=Counter)
     findings: list[Finding] = field(default_factory=list)
     outcomes: Counter[str] = field(default_factory=Counter)
-    # The readings (summaries of how a file was read) of the first villages' new and changed records. The
-    # others are only counted.
+    # The readings (main figures) of the first villages' new and changed records. The others are only counted.
     readings: list[Reading] = field(default_factory=list)
     # The names that the printed report must hide.
     hidden_names: set[str] = field(default_factory=set)

@@ -1,8 +1,7 @@
 """cunwu check: validates the data files and reports all findings; only --fix changes a record.
 
-A "reading" is a short summary of how a file was read, which lets its author spot a misunderstanding. To "read
-back" a file is to print that summary. In a range A..B, an id of zeros stands for a branch that does not
-exist, as in git's hooks.
+A "reading" is the main figures of a record as its page will show them. To "read back" a file is to print them
+for its author. In a range A..B, an id of zeros stands for a branch that does not exist, as in git's hooks.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
-"""Summarises how each record of the next commit is read, without the advice that earlier commits gave.
+"""Lists the main figures of each record in the next commit, without the advice that earlier commits gave.
 
-Such a summary is a "reading", and to print it is to "read back" the record.
+Those figures are the record's "reading", and to print them is to "read back" the record.
 """
 
 from __future__ import annotations

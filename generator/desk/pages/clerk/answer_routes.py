@@ -29,8 +29,9 @@ _LARGEST_FIGURE = 10**12
 
 @answers.post("/works/<key>/rows")
 def row(key: str) -> Response:
-    """Store what a row is, or take that back: ``answer`` is a cell and a word, such as C5=合计 (total), or
-    C5= to take it back.
+    """Store what a row is, or take that back.
+
+    The form's ``answer`` is a cell and a word, such as C5=合计 (total), or C5= to take the answer back.
     """
     context = current_context()
 
@@ -95,9 +96,7 @@ def names(key: str) -> Response:
 
 @answers.post("/works/<key>/links")
 def link(key: str) -> Response:
-    """Store which project, contract or the like, and which meeting, a ledger entry belongs to, if any, or
-    take that back.
-    """
+    """Store which project, contract or meeting a ledger entry belongs to, if any, or take that back."""
     context = current_context()
 
     def edit(upload: Upload, form: Form) -> Upload:

@@ -117,8 +117,9 @@ def _needs_figure(table: ImportedTable, sums: TableSums, upload: Upload) -> bool
 
 
 def headline(imported: ImportedUpload, doubt: str = "") -> str:
-    """Return what the clerk must do next; "Everything matches" only if all is proved, and without a
-    ``doubt``.
+    """Return what the clerk must do next.
+
+    It is "Everything matches" only if every table is proved, and there is no ``doubt``.
     """
     if any(cell_finding.finding.code == OUTSIDE for _file, cell_finding in imported.findings):
         return _("Another village's table cannot be submitted")

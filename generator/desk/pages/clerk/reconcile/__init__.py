@@ -1,3 +1,4 @@
-"""The reconciliation page: what each row was taken for, the sheet's totals beside the computed ones, and the
-next question for the clerk.
+"""The page on which a clerk reconciles an uploaded sheet.
+
+It shows what each row was taken for, the sheet's totals beside the computed ones, and the next question.
 """

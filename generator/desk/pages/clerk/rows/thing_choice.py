@@ -95,8 +95,9 @@ def thing_choice(
 def choices_by_role(
     context: AppContext, village: Village, item: DisclosureItem, stem: str
 ) -> dict[str, dict[str, str]]:
-    """Return what the link field (关联) and the amendment field (变更) of the document ``stem`` may name,
-    each value with its title.
+    """Return what the link (关联) and amendment (变更) fields of the document ``stem`` may name.
+
+    Each value comes with its title.
     """
     if not any(field.role in ("link", "changes") for field in item.all_fields):
         return {}

@@ -138,8 +138,10 @@ def period_of(path: str) -> str:
 def rival_notices(
     context: AppContext, paths: Collection[str], nil_paths: Collection[str] = ()
 ) -> Iterator[str]:
-    """Yield a notice for each waiting submission that contradicts ours: one has a table, the other is a nil
-    report (本期无).
+    """Yield a notice for each waiting submission that contradicts ours.
+
+    Two submissions contradict each other if one has a table for a period, and the other a nil report
+    (本期无).
     """
     text = _(
         "“{title}” from {role} waits for review too. "

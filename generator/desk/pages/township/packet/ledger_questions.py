@@ -109,8 +109,9 @@ def is_submitted(context: AppContext, source: VillageMonth) -> bool:
 
 
 def unproved_accounts(draft: DraftLedger, check: MonthCheck) -> list[SumsView]:
-    """Return the accounts whose passbook balance is needed. A ledger with a single account needs none if it
-    agrees with the bank's statement.
+    """Return the accounts whose passbook balance is needed.
+
+    A ledger with a single account needs none if it agrees with the bank's statement.
     """
     accounts = proof_of(draft.table, draft.upload).accounts
     if len(accounts) == 1 and check.bank.state is BankState.AGREES:
