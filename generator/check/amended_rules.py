@@ -1,4 +1,8 @@
-"""Stops an amendment that does not fit its edition, and asks about a text that may be of the other kind."""
+"""Checks that each amendment to a village's rules fits its edition, and that neither is taken for the other.
+
+An edition is one whole adopted text of the rules, and an amendment changes some of its articles. A "misfit"
+is a change that cannot be applied, such as one to Article 12 of an edition with ten articles.
+"""
 
 from __future__ import annotations
 

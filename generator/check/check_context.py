@@ -113,6 +113,7 @@ def typed_words(column: Field, words: Iterable[str]) -> frozenset[object]:
         except ArithmeticError:
             raise ValueError(column.name) from None
     if column.type == "boolean":
+        # ``index`` raises the ValueError for a word that means neither true nor false.
         return frozenset((*TRUE_TEXTS, *FALSE_TEXTS).index(word) < len(TRUE_TEXTS) for word in words)
     return frozenset(map(date.fromisoformat, words) if column.type == "date" else words)
 

@@ -1,4 +1,9 @@
-"""Runs all checks on a village's data, and computes which disclosures are due."""
+"""Runs all checks on a village's data, and computes which disclosures are due.
+
+"Completed" resources have their derived cells filled in; see ``derived_cells``. A list of persons
+``is_forgotten`` once it has expired and only its totals remain. ``nil`` holds the declarations that a
+period has nothing to report.
+"""
 
 from __future__ import annotations
 
@@ -57,6 +62,7 @@ class CheckedVillage(NamedTuple):
         """Return every finding about the village, sorted by file and position."""
         findings = list(self.package.findings)
         for resource in self.package.resources:
+            # If the published version stands in for a newer file with an error, report on the newer file.
             of_resource = resource.waiting or resource.findings
             # An error in mappings.yaml also holds back the ledgers that need it, but is reported once.
             findings += [finding for finding in of_resource if finding.code != "mapping-invalid"]

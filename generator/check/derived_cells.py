@@ -2,6 +2,10 @@
 
 A period's balances are computed from the period before. So the registry's ``OPENING_CHECKS`` and
 ``ENTRY_CHECKS`` run here, on each table before the next one is computed from it.
+
+To "complete" a table is to fill in those cells. A "doubt" is a finding that a row may not be a real entry,
+such as a balance that was typed as income. ``core.values.resource`` explains "book set" and "strand", and
+``continuity`` explains ``Nil``.
 """
 
 from __future__ import annotations
@@ -137,6 +141,7 @@ def _derived_fields(item: DisclosureItem) -> list[Field]:
 
 
 def _is_idle(resource: Resource) -> bool:
+    # Return whether a ledger has no rows, so that it only keeps the balances of the period before.
     return not resource.table.lines and resource.item.has_check(RunningBalance)
 
 
@@ -344,6 +349,7 @@ def _underivable_findings(resource: Resource, field: Field, rows: Sequence[int])
     """Yield an error for each account's first cell that cannot be computed; later cells depend on it."""
     keys = resource.table.keys(series_columns(resource.item))
     example = _(", such as {example}").format(example=field.example) if field.example else ""
+    # The rows are reversed so that the dictionary keeps the first row of each account.
     for row in sorted({keys[row]: row for row in reversed(rows)}.values()):
         place = Place(resource.path, resource.table.lines[row], field.name)
         yield Finding.of("cell-derived", place, example=example)

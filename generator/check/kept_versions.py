@@ -1,4 +1,9 @@
-"""Keeps the published version of a record on the site when a newer version has an error."""
+"""Keeps the published version of a record on the site when a newer version has an error.
+
+For example, if a clerk corrects March's ledger and mistypes a balance, the site keeps March as it was last
+published. In this module, "shown" means published, and a "stopped" file is a changed one that an error
+keeps off the site.
+"""
 
 from __future__ import annotations
 
@@ -60,6 +65,7 @@ def tables_as_shown(package: Package, config: CountyConfig, as_of: date) -> Pack
         return {files_of[resource.path]: resource for resource in checked.resources}
 
     judged = check(files)
+    # Decide on a few files at a time and check again, since restoring one may fix the errors of others.
     while stopped := _first_stopped(resource for path, resource in judged.items() if path in changed):
         changed -= {resource.path for resource in stopped}
         earlier = {

@@ -1,6 +1,9 @@
 """Lets the public repository decide which version of a list of persons is published.
 
 A list reaches the private repository at once, while its commitment may wait for review on a public branch.
+
+To "seal" a list is to make its commitment, a salted hash that is kept in the public repository. A version
+of the list is "merged" when the commitment that matches it is on the branch being published.
 """
 
 from __future__ import annotations

@@ -2,6 +2,8 @@
 
 A summary never reads the rows of a sealed list, so that it is the same without the private folder. The
 commitment therefore keeps the codes of the warnings that put its total in doubt.
+
+A list is "sealed" once it has a commitment; see ``core.values.list_commitment``.
 """
 
 from __future__ import annotations

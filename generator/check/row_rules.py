@@ -346,6 +346,7 @@ class Overlaps(Rule):
         for index, start, end in rows.filled(self.from_, self.to):
             if None not in keys[index] and start <= end:
                 spans.setdefault(keys[index], []).append((start, end, index))
+        # ``latest`` is the (start, end, row index) of the range that ends last among those seen so far.
         for span in spans.values():
             latest = min(span)
             for start, end, index in sorted(span)[1:]:

@@ -78,6 +78,7 @@ def gaps_in(series: _Numbers) -> list[Gap]:
     whole = {
         key
         for key, numbers in shared.items()
+        # No number is repeated, and none is missing between the smallest and the largest.
         if len(numbers) == len(set(numbers)) == max(numbers) - min(numbers) + 1
     }
     return [

@@ -1,4 +1,8 @@
-"""Passes the balance of each book from one table of an item to the next."""
+"""Passes the balance of each book from one table of an item to the next.
+
+A book is the money of one owner in one account, and its ``Key`` is the cells that name both.
+``core.values.resource`` explains "book set" and "split".
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,14 @@
 """Checks that each account opens with its last closing balance, and that no account disappears.
 
 本期无 ("nil") is a village's declaration that it has nothing to report for a period.
+
+An ``Account`` is a pair of a book set and a series. The series is the cells that name the account, such as
+("村集体", "银行"); ``core.values.resource`` explains "book set" and "split". A ``Flow`` is one account's
+figures for one period.
+
+An account is "behind" if its opening ignores a change in an earlier period. If March is corrected to close
+with 900 and April still opens with 800, April gets an error. May, which continues April, is 100 behind and
+gets a warning.
 """
 
 from __future__ import annotations
@@ -45,6 +53,7 @@ from generator.subjects.finance.village_balance import VillageBalance
 
 # The periods declared to have nothing to report, each with the file slug it applies to; "" means all.
 Nil = Collection[tuple[Period, str]]
+# Keys in the facts of a finding, which the functions of the same names test.
 _SKIPS_A_PERIOD = "skips_a_period"
 _MAY_BE_ANOTHER_BOOK = "may_be_another_book"
 _AWAITS_LATER_PART = "awaits_later_part"
@@ -146,7 +155,9 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
     closings: _Closings = {}
     before: Period | None = None
     is_period_valid = True
+    # The paths of the tables that an error of this check holds back.
     stopped: set[str] = set()
+    # The accounts whose balance is unknown, and so cannot be compared.
     unknown: set[Account] = set()
     unsettled: dict[Account, dict[str, Any]] = {}
     balances = cache(lambda: ledger_balances(resources, nil))
@@ -165,6 +176,7 @@ def continuity(resources: Sequence[Resource], nil: Nil) -> Iterator[Finding]:
         behind: dict[Account, Decimal] = {}
         # A part of a split period opens with the closing of the part before it, unless that is held back.
         latest = dict(closings)
+        # The accounts that such a held-back part has rows for.
         interrupted: set[Account] = set()
         for table in tables:
             if table.filing.split and table.is_held_back:
@@ -286,6 +298,7 @@ def _closing_finding(last: _Closing, later: Resource, flow: Flow) -> Finding:
 
 
 def _is_refiled(tables: Sequence[Resource], closings: _Closings) -> bool:
+    # Return whether a period opens with all of the last one's money, divided differently among its files.
     if not closings or not tables[0].item.is_ledger or any(table.is_held_back for table in tables):
         return False
     closed = {account: last.flow.closing + last.behind for account, last in closings.items()}

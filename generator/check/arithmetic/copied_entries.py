@@ -28,6 +28,7 @@ def copied_entries(derived: DerivedTable) -> Iterator[Finding]:
     days = filter(None, table.column(names[0]))
     if derived.earlier and any(day < start for day in days):
         yield from _shared(resource, derived.earlier, names)
+    # A position of 0 means that the period has no other file.
     if not resource.position:
         return
     repeated = derived.siblings.once(repeated_files, shown).get(resource.path)
@@ -64,6 +65,7 @@ def _without_own_slug(files: Sequence[Resource]) -> list[Resource]:
 
 
 def _shared(resource: Resource, other: Resource, names: list[str]) -> Iterator[Finding]:
+    # Yield an error for each entry of ``resource`` that ``other`` has too, comparing the columns ``names``.
     if other.table.schema is not resource.table.schema:
         return
     lines = dict(zip(other.table.keys(names), other.table.lines, strict=True))

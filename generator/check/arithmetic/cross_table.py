@@ -1,4 +1,8 @@
-"""Checks a table against other tables of the same village."""
+"""Checks a table against other tables of the same village.
+
+A rule's "other" tables are those of the item that it names. An "idle" book has no rows in a period, and
+keeps its last balance. "Own words" are a village's custom categories; see ``own_words``.
+"""
 
 from __future__ import annotations
 
@@ -228,6 +232,7 @@ class CrossTotal(CrossRule):
         sums: dict[Series, tuple[Decimal, int]] = {}
         for index, amount in rows.filled(self.of):
             label = str(rows.table.column(self.label)[index]) if self.label else ""
+            # Skip the total row, if the rule names one, and the 其中 ("of which") rows.
             if not (label == self.total != "" or label.startswith(OF_WHICH)):
                 sums[keys[index]] = (sums.get(keys[index], (ZERO, 0))[0] + amount, index)
         return sums
@@ -247,6 +252,7 @@ class CrossTotal(CrossRule):
         check = other.item.check(RunningBalance)
         if check is None or self.other != other.item.schema.name_of("balance"):
             return False
+        # The rule identifies accounts as the ledger does, and groups and filters only by those columns.
         return set(self.other_series or ()) == set(check.by) >= {*self.other_by, *self.other_where}
 
     def _selected_closings(
@@ -360,6 +366,7 @@ class Exclusive(Rule):
             return
         for other in rows.context.others.get(resource.item.name, ()):
             is_other_list = other.slug in self.schemes and other.slug != resource.slug
+            # Comparing the paths reports each pair of lists only once.
             if not is_other_list or other.path > resource.path or not _same_month(other, resource):
                 continue
             table, indexes = self.select(other)

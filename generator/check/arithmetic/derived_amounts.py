@@ -24,9 +24,11 @@ from generator.core.values.resource import Resource
 from generator.core.values.running_balance import computed_balances
 from generator.core.values.table import OF_WHICH, ZERO, Table, known_sum
 
+# The cells that identify an account, such as ("村集体", "银行") for the collective's bank account.
 Key = tuple[Any, ...]
 # The derived amount by column and row; None when it cannot be computed.
 Amounts = dict[tuple[str, int], Decimal | None]
+# The village's tables by the name of their item.
 Others = Mapping[str, Sequence[Resource]]
 
 
@@ -196,6 +198,7 @@ def _derive_statement(
         if labels[row] != check.total and not str(labels[row]).startswith(OF_WHICH):
             cell = derived[amount, row] if stated[row] is None else stated[row]
             addends.setdefault(group, []).append(cell)
+    # For each account, the money that is left after the totals so far.
     left: dict[Key, Decimal | None] = {}
     for row, group in enumerate(groups):
         if labels[row] == check.total:

@@ -1,4 +1,8 @@
-"""Finds two files that count as separate books although their names allow that they are one."""
+"""Finds two files that count as separate books although their names allow that they are one.
+
+For example, a period has one file for 村集体 银行 (the collective's bank account) and one that names no
+account, and both open with 5,000. ``core.values.resource`` explains "book set".
+"""
 
 from __future__ import annotations
 

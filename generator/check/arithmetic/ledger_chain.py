@@ -1,4 +1,8 @@
-"""Remembers, from one period's ledger to the next, which accounts exist and why a balance is unknown."""
+"""Remembers, from one period's ledger to the next, which accounts exist and why a balance is unknown.
+
+The chain is "lost" while balances cannot be computed. If February's ledger is missing and March states no
+balance, February is the ``gap``. ``core.values.resource`` explains "book set".
+"""
 
 from __future__ import annotations
 
@@ -61,6 +65,8 @@ class LedgerChain:
         keys = table.keys(by)
         if not table.lines:
             keys = self._books_of_empty(ledger, siblings)
+            # A file without rows keeps its books' balances. If no book is known, it stands for one unnamed
+            # book.
             standing = {key: openings.get(key) for key in keys or [("",) * len(by)]}
             ledger = replace(ledger, table=replace(table, standing=standing, is_completed=True))
         is_lost = False

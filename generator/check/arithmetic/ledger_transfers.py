@@ -2,6 +2,8 @@
 
 A paired row gets the category of transfers in its table's ``values``, which keeps it out of every sum. The
 table's ``texts`` keep what the clerk wrote.
+
+``transfer_pairs`` does the pairing, and explains its terms, such as "half", "called" and "worded".
 """
 
 from __future__ import annotations

@@ -180,6 +180,7 @@ class Budget(Rule):
     unless_let: Columns = ()
 
     def _is_let(self, rows: CheckedRows, index: int) -> bool:
+        # Return whether a row's tender leases out or sells something, so that the village is paid.
         cells = [str(rows.table.values[column][index] or "") for column in self.unless_let]
         name, *others = cells or [""]
         method = join_clauses(others)

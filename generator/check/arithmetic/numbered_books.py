@@ -2,6 +2,9 @@
 
 Numbers are never published, so each file calls its numbered accounts "Bank", "Bank(2)" and so on. A file that
 lists only some of the accounts may therefore give one of them the name of another.
+
+A book's "namesakes" are the earlier books that differ from it only in such a counter: "Bank(2)" is a
+namesake of "Bank".
 """
 
 from __future__ import annotations
@@ -73,6 +76,7 @@ class _EarlierBooks:
         if digits is None and (not others or series not in self._closings):
             return False
         balances = [self._closings[other] for other in others]
+        # The book is in doubt unless it opens with its own last balance, which no namesake shares.
         return not opening or opening != self._closings.get(series) or opening in balances
 
     def _namesakes(self, series: Series, position: int, number: BookNumber) -> list[Series]:

@@ -3,6 +3,10 @@
 An "own word" is a custom value in an "open list": a column that lists standard values but accepts others. A
 table's ``texts`` keep the village's word for readers, and its ``values`` get the standard one for checks. An
 unmapped word is reported if the totals of income and expense may depend on its meaning.
+
+A category is "set apart" if it counts as neither income nor expense, as transfers and loans do.
+``item.ledger`` is set only for a financial statement, and is the ledger whose categories its rows use. The
+"chart" is the statutory chart of accounts; see ``core.config.catalogue.chart``.
 """
 
 from __future__ import annotations
@@ -83,6 +87,7 @@ def _with_standard_labels(
     labels = list(table.column(name))
     apart = set_apart(ledger)
     for row, word, side in _own_categories(table, item):
+        # The first three cells of a line of words.csv are its item, its column and the custom word.
         if meaning_of(word, side) or any(line[:3] == (ledger.name, field.name, word) for line in lines):
             standard = standard_word(ledger, field, word, side, lines)
             meanings = {standard, proposal_for(ledger, word, side)}
@@ -117,6 +122,7 @@ def _has_other_sides(table: Table, item: DisclosureItem, name: str) -> bool:
 def row_sides(table: Table) -> list[str]:
     """Return for each row whether it is "income" or "expense"; "" if it is neither."""
     if kinds := table.schema.rows.statement:
+        # ``kinds`` are a statement's words for opening, income, expense and closing.
         sides = dict(zip(kinds, ("", "income", "expense", ""), strict=True))
         columns = (table.column(table.schema.name_of(role) or "") for role in ("kind", "amount"))
         return [sides.get(kind, "") if amount else "" for kind, amount in zip(*columns, strict=True)]

@@ -2,6 +2,9 @@
 
 The table reader does the same for a file that states its opening balance. This module handles files whose
 balance is known only from the previous period.
+
+For example, March closes with 5,000, and April's first row has 5,000 as income without a category. A row
+that ``is_marked`` has the remark "[separate entry]", by which the clerk confirms that it is an entry.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Finds a ledger file that holds the same money as another file of its period."""
+"""Finds a ledger file that holds the same money as another file of its period.
+
+Here a "statement" is a bank's statement, which would repeat the entries of the ledger's bank account.
+"""
 
 from __future__ import annotations
 
@@ -59,6 +62,7 @@ def _owner_key(book: Book) -> str:
 
 def _of_owner(by_owner: dict[str, list[_Filed]], book: Book) -> list[_Filed]:
     key = _owner_key(book)
+    # The key "" may stand for any owner, so its books are compared with all the others.
     return [filed for owner in (("", key) if key else by_owner) for filed in by_owner.get(owner, ())]
 
 

@@ -92,6 +92,7 @@ def _labelled_totals(
         groups = (sections[number], sections[number + 1], entries)
         if any(_is_sum(table, index, rows, is_bare=is_bare) for rows in groups):
             yield Finding.of("total-stray", place)
+        # 计 ends the words for a total, such as 合计, 小计 and 累计.
         elif (is_bare or label.endswith("计")) and not has_stated_balances:
             yield Finding.of("total-suspected", place)
 
@@ -143,6 +144,7 @@ def _ends_with_sum(table: Table) -> bool:
                 count += len(above) - 1
             elif cells[-1] and set(above) != {cells[-1]}:
                 return False
+    # ``count`` is the number of additions that match. Three rows need three of them, and more rows two.
     return count > (2 if len(table) == _MIN_ROWS else 1)
 
 

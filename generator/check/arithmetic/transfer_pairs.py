@@ -3,6 +3,11 @@
 Committed ledgers and the importer both use this pairing. Entries are paired only if their amounts cancel out
 and their words, or the kind of their account, show that money was moved. If only the amounts match, or if the
 receipt may include interest, the caller asks the clerk.
+
+For example, a withdrawal of 500 has two halves: 500 out of the bank account, and 500 into cash on the same
+date. Entries "mirror" each other if their amounts cancel out but nothing proves a transfer. A half is
+"called" a transfer by its category or a keyword, and only "hinted" at by weaker words. It is "worded" if it
+is either, or is in a fixed deposit.
 """
 
 from __future__ import annotations
@@ -18,7 +23,9 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.book_kinds import AccountKind
 from generator.subjects.finance.books import MOST_INTEREST
 
+# Words for withdrawing and depositing, such as 取现 and 存款.
 _MOVEMENTS = lazy_regex("[取提][款现钱]|支取|[送缴交转解]存|存[入款现钱]|[缴解]款")
+# "Cash", "bank", "credit union" and "fixed term".
 _ACCOUNTS = lazy_regex("现金|银行|信用社|定期")
 # Among more parts or more candidates, some would add up by chance.
 _MAX_PARTS = 4
@@ -73,6 +80,7 @@ class Pairing(NamedTuple):
 
 def mentions_movement(summary: str) -> bool:
     """Return whether an entry's summary mentions a deposit or a withdrawal."""
+    # 银行存款 ("bank deposits") is the name of an account, and does not say that money was deposited.
     return bool(_MOVEMENTS.search(summary.replace("银行存款", "银行")))
 
 

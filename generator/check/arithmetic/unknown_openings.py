@@ -26,6 +26,7 @@ def unknown_openings(ledger: Resource, chain: LedgerChain) -> Iterator[Finding]:
     # For each account, the first row that has no balance.
     rows = sorted({keys[row]: row for row in reversed(range(len(cells))) if not cells[row]}.values())
     new = {table.lines[row]: keys[row] for row in rows if keys[row] not in chain.accounts}
+    # The first ledger of its books states no balance at all.
     has_no_balance = ledger.item.is_ledger and not chain.accounts and bool(cells) and not any(cells)
     if chain.is_lost or has_no_balance or (chain.accounts and not new):
         yield from _openings_as_income(ledger, rows, chain)

@@ -66,5 +66,6 @@ def _may_be_yearly_payment(ledger: Resource, row: int) -> bool:
     if column is None:
         return False
     category = table.texts[column][row]
+    # A category that begins with 其他 ("other") says nothing either.
     is_vague = category in ("", schema.field_named(column).default) or category.startswith("其他")
     return not is_vague and category not in schema.moves_no_money

@@ -3,6 +3,10 @@
 Stored accounts and reconciliation marks refer to a book by a key, which they call its *entity*. The key is
 the owner's name followed by the account's, as in 村集体 专户. An owner's only current account has the owner
 alone as its key, and keeps that key if the owner later opens other accounts.
+
+A mark is the public record that a month agreed with the bank; see ``standing_marks``. A ledger is
+"undivided" if it does not separate cash from bank. ``books`` is the village's checked records; see
+``books.village_books``.
 """
 
 from __future__ import annotations
@@ -77,6 +81,7 @@ class LedgerMonth:
 
 
 def _entered(row: Row, spell: Callable[[Row, Field, str], str]) -> Iterator[str]:
+    # Yield "column=text" for each filled cell that the clerk entered. ``spell`` gives the text to hash.
     schema = row.table.schema
     for column in schema.fields:
         if not column.is_derived and column.role != ROLE and column.name not in schema.primary_key:
@@ -240,6 +245,7 @@ def _months_of(file: LedgerFile) -> Iterator[Period]:
 def _file_months(file: LedgerFile) -> Iterator[tuple[Period, LedgerMonth]]:
     """Yield each month of each of a file's books, other than cash and books with an unknown balance."""
     closings = {totals.book: totals.closing for totals in file.books}
+    # Money that came into cash may have been withdrawn from the bank on the same date.
     drawn = {
         (entry.day, -entry.amount)
         for entry in (*file.entries, *file.transfers)

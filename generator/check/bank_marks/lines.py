@@ -18,11 +18,13 @@ from generator.read.formats.cells.plain_text import plain
 from generator.subjects.finance.rows import Row
 
 _LARGEST_FEE = 1_000
+# Words for paying in or drawing cash, such as 现金, 取现 and 取款, or 现 alone between "|" separators.
 _CASH = (
     "现金(?!管理)|现[支付存]|[取提领付存]现|[取提]款|[卡折柜现]取(?!消)"
     r"|(?<![a-z])(?:cash|cwd)|(?<![^|])现(?![^|])"
 )
 _SAYS_CASH = lazy_regex(_CASH)
+# Words for a payment without cash: transfers, remittances, and online or phone banking.
 _TRANSFER = lazy_regex(
     "转[账帐]|(?<!现金)转出|内部|划转|汇[出入款兑]|电汇|网银|(?:手机|网上|电话)银行|[大小]额支付"
 )
@@ -85,6 +87,7 @@ _WORDS = (
         LineKind.FEE,
         lazy_regex("手续费|工本费|账户(?:管理|维护)|年费|短信|收费|扣费|汇费|(?:网银|银行).{0,4}费"),
     ),
+    # Interest, unless the text also mentions a principal, rent, a contract, a loan or another debt.
     (LineKind.INTEREST, lazy_regex("^(?!.*(?:本[金息]|租|承包|[借货欠还]款)).*(?:利息|结息|入息)")),
     (
         LineKind.CASH,
@@ -134,6 +137,7 @@ class MoneyLine:
         return self.kind if is_cash or self.kind is not LineKind.CASH else LineKind.PLAIN
 
 
+# Transactions of the ledger and of the bank that were matched with each other.
 Match = tuple[MoneyLine, ...]
 
 

@@ -50,6 +50,7 @@ def standing_marks(books: Books) -> Iterator[Mark]:
             if not month.has_digest(mark.digest):
                 # A difference in this month carries over into all later months, so their marks are void too.
                 break
+            # ``mark.later`` lists the ``line_name`` of each row of another month that the mark relies on.
             if mark.later and names is None:
                 names = {line_name(line) for other in months.values() for line in other.lines}
             if set(mark.later.split()) <= (names or set()):

@@ -1,4 +1,11 @@
-"""Matches the amounts that a table states with ledger entries: linked entries first, then unlinked ones."""
+"""Matches the amounts that a table states with ledger entries: linked entries first, then unlinked ones.
+
+For example, a lease says that 6,000 was received. The clerk linked an entry of 4,000 to the lease, and
+another of 1,500 names the tenant, so 500 is missing. The "pool" is the entries that fit only by category
+and date, and is drawn on last. A "thing" is a contract, project, fund or debt.
+
+The columns read here are 开始日 (start date), 年租金 (yearly rent) and those that ``table_sums`` names.
+"""
 
 from __future__ import annotations
 
@@ -56,6 +63,7 @@ class BookedSum:
         table_sum = self.stated
         since = table_sum.since
         until = max(table_sum.since, table_sum.until)
+        # At least a twelfth of the rent, or one monthly instalment, is in the ledger.
         if table_sum.kind is RENT and 12 * (self.booked + total(self.pooled)) >= table_sum.amount:
             # Rent that is paid in instalments may arrive in any month since the lease began.
             since = min(since, max(table_sum.start, table_sum.row.day("开始日") or table_sum.start))
@@ -99,6 +107,7 @@ def linked_sums(books: Books, item: str) -> Sequence[BookedSum]:
 
 
 def _known(_books: Books) -> dict[str, Sequence[BookedSum]]:
+    # The cache of ``booked_sums``, which ``books.once`` keeps for each village.
     return {}
 
 
@@ -301,6 +310,7 @@ class _Sharing:
         if self._is_in_time(stated, entry):
             return True
         if rent := stated.row.number("年租金"):
+            # An earlier payment of two years' rent or more may cover this period too.
             if entry.day < stated.start and entry.amount >= 2 * rent:
                 return True
             # If the row covers one calendar year, exclude rent that the clerk assigned to another period.

@@ -1,4 +1,8 @@
-"""Finds references to contracts, projects, vouchers, meetings or records that match nothing, or several."""
+"""Finds references to contracts, projects, vouchers, meetings or records that match nothing, or several.
+
+A ledger row cites a contract in a cell such as 合同 2024-03. The meetings' part 决定 (decisions) has such
+cells too.
+"""
 
 from __future__ import annotations
 
@@ -22,6 +26,7 @@ def broken_links(books: Books) -> Iterator[Finding]:
         day = row.day(row.table.schema.name_of("date")) or row.resource.period.end
         for ref in read_refs(row.role("link")):
             if ref.word == VOUCHER:
+                # Several rows may share a voucher, so a reference to one is never ambiguous.
                 count = min(1, len(books.once(_vouchers).named(ref, day)))
             else:
                 count = len(things_of(books).named(ref, day))

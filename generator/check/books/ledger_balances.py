@@ -1,4 +1,8 @@
-"""Gives a ledger's balance at the end of each period, in the light of the village's other records."""
+"""Gives a ledger's balance at the end of each period, in the light of the village's other records.
+
+The "listed" books are those in a period's files. A "carried" book is only in earlier files, and its last
+balance is counted too, unless a statement of that date shows that the money is gone.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,8 @@
 
 All guessing from an entry's description happens here. A guess never overrides what the clerk has stated in a
 column, and public pages use no guesses.
+
+A "thing" is a contract, project, fund or debt; see ``things``. An entry's ``summary`` is its description.
 """
 
 from __future__ import annotations
@@ -110,6 +112,7 @@ class Link:
         share = wording.share_named(thing.name, entry.summary)
         # A dividend payment rarely mentions its distribution plan by name, so match it by category and year.
         if thing.item == "distribution" and self.category == "分红":
+            # The name counts in full in the year after the plan, and is just enough in any other year.
             share = float(entry.day.year == thing.row.resource.period.end.year + 1) or _NAMED
         has_name = share >= _NAMED
         party = wording.party_of(thing.party)

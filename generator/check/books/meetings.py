@@ -1,4 +1,8 @@
-"""Reads a village's recorded meetings: whether each vote passed, and what each meeting decided."""
+"""Reads a village's recorded meetings: whether each vote passed, and what each meeting decided.
+
+A record of a meeting has the parts 表决 (votes) and 决定 (decisions). A vote has the columns 实到 (present)
+and 同意 or 赞成 (in favour). A "thing" is a contract, project, fund or debt; see ``things``.
+"""
 
 from __future__ import annotations
 
@@ -29,6 +33,7 @@ _RECORDS = (
     ("distribution", "", "通过日期", "名称", "说明", "成员分配"),
 )
 MEETING_ITEMS = tuple(item for item, *_columns in _RECORDS)
+# A decision covers acts for two years after its meeting, and may ratify those of four months before.
 VALID_FOR = timedelta(730)
 RATIFIED_WITHIN = timedelta(120)
 
@@ -170,6 +175,7 @@ class Meetings:
         for part in split_cell(text):
             if meeting := self._by_stem.get(part.removeprefix("meeting/").removesuffix(".yaml")):
                 named_meetings.append(meeting)
+            # A file name with a slug, such as 2026-03-05--road, must not be read as a date.
             elif "--" not in part and (days := set(days_named(part, near + RATIFIED_WITHIN))):
                 named_meetings += (held for held in self.all if not days.isdisjoint(held.days))
         return tuple(dict.fromkeys(named_meetings))

@@ -1,4 +1,9 @@
-"""Compares the names of payees and other parties, and distinguishes firms from persons."""
+"""Compares the names of payees and other parties, and distinguishes firms from persons.
+
+Where two names are compared, ``named`` may be abbreviated, as clerks write it in a ledger. A name's "body"
+is its distinctive part, without places and legal form; see ``_Name``. A "go-between" is a bank, finance
+office or payment service, which only passes money on.
+"""
 
 from __future__ import annotations
 
@@ -12,14 +17,18 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.surnames import SURNAMES
 from generator.read.formats.cells.plain_text import plain
 
+# Legal forms and kinds of shop: company, cooperative, store, supermarket, hotel, factory and so on.
 _FORM = "公司|(?<!经济)合作社|商行|商店|经营部|门市部|事务所|超市|酒店|饭店|厂(?![房区])|店(?![面铺])"
+# Those forms, and the words and endings of public bodies, such as 局 (bureau) and 学校 (school).
 _FIRM = lazy_regex(f"{_FORM}|[局所院站队社行部会](?:[(（][^()（）]*[)）])?$|中心|政府|学校|小学")
 # Words for a line of business, such as "insurance" or "cement". Alone, they identify no particular firm.
 _TRADE = lazy_regex(
     "(?:中国|国家|南方)?(?:供电|电力|电网|供水|自来水|燃气|电信|移动|联通|网络|保险|广告|建筑|施工|监理|设计|保洁|物业|劳务"
     "|水泥|砂石|建材|五金|文具|打印|复印|文印|印刷|修理|加工|农资|百货)?(?:工程)?"
 )
+# A province, city, county or town at the start of a longer name, such as 示范县.
 _PLACE = lazy_regex(r"\w{2,9}?(?:自治[区州县]|街道|[省县区镇乡旗]|市(?![政场]))(?=\w\w)")
+# The whole legal form at the end of a name, such as 股份有限公司 ("Co., Ltd.").
 _LAST_FORM = lazy_regex(
     "(?:(?:集团)?(?:股份)?(?:有限)?公司|(?:股份)?经济合作社|(?:专业)?合作社|大?[酒饭]店|服务部|村委会"
     f"|{_FORM}|中心|政府|[局所院站队社行部会])$"
@@ -57,10 +66,15 @@ _ONE_OFFICE = (
     ("邮政", "邮局", "邮电"),
     ("财政所", "财政办", "农经站", "经管站", "政府", "街道办事处"),
 )
+# Titles that follow a surname, as in 王会计 (Accountant Wang).
 _TITLES = ("会计", "出纳", "主任", "书记", "支书", "组长", "师傅", "老板")
+# Signs that a name was cut off, masked or garbled, including private-use characters.
 _UNREAD = lazy_regex("[…*＊?？□\ufffd\ue000-\uf8ff]")
+# Endings of words for a job or a group, such as 保洁员 (cleaner) and 农户 (farming household).
 _KINDS_OF_PEOPLE = ("员", "户", "工", "人", "村民", "居民", "农民")
+# A separator outside brackets, or a closing 等 ("and others") with its count.
 _BETWEEN_NAMES = lazy_regex(r"[、,;/](?![^(]*\))|等.{0,5}$")
+# What may surround a person's name in a cell: punctuation, titles, group numbers and 同意 (approved).
 _AROUND_PERSON = lazy_regex(
     r"\W|等\w{0,5}|村?副?(?:主任|书记|支书|会计|出纳|组长)|同意|代[签领]|第?[\d一二三四五六七八九十]+[组社]"
     r"|老板娘?|师傅|村民|保洁员|施工队|户\b"
@@ -131,6 +145,7 @@ def persons_named(cell: str) -> tuple[str, ...]:
 
 
 def _is_no_name(word: str) -> bool:
+    # Return whether a word describes people by their kind, by 各 ("each") or by a count.
     return word.endswith(_KINDS_OF_PEOPLE) or "各" in word or any(map(str.isdecimal, word))
 
 
@@ -221,6 +236,7 @@ def is_same(named: str, name: str) -> bool:
     is_omitted = not less and len((long if short.form else short).body) > 3
     if not (less == more or is_shortened or is_omitted):
         return False
+    # One name omits only the word for "town" or "county": 白云镇永固 and 白云永固.
     if short.places and not long.places and long.body == short.places[-1][:-1] + short.body:
         return True
     if not ({*short.places} <= {*long.places} or {*long.places} <= {*short.places}):

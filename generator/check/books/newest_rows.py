@@ -1,4 +1,8 @@
-"""Tracks a contract, project or debt across the tables that list it again in each period."""
+"""Tracks a contract, project or debt across the tables that list it again in each period.
+
+A "thing" is one such contract, project or debt. A key is "lasting" if it contains a year, as 2024-03 does.
+The functions that compare a party, a start date or a price return None if it is unknown.
+"""
 
 from __future__ import annotations
 
@@ -14,6 +18,7 @@ from generator.core.values.flag import short_digest
 from generator.read.formats.cells.plain_text import plain
 from generator.subjects.finance.rows import Row
 
+# A cell that names no party: empty, "pending", "none", "built by ourselves" or the village itself.
 NO_PARTY = lazy_regex("|待.{0,4}|.*未确?定|暂?无(?:施工单位)?|自建|村集体|村委会")
 _NUMBER = lazy_regex(r"\d+|[一二三四五六七八九十]+")
 # Generic words, such as "project" and "contract", which can be dropped without changing a name's meaning.
@@ -88,6 +93,7 @@ def key_of(row: Row) -> str:
 
 
 def _same_party(*rows: Row) -> bool | None:
+    # The columns are the tenant and the builder.
     names = [row.text("承包方") or row.text("施工单位") for row in rows]
     if any(NO_PARTY.fullmatch(party_of(name)) for name in names):
         return None
@@ -105,6 +111,7 @@ def _same_start(*rows: Row) -> bool | None:
 
 
 def _same_price(*rows: Row) -> bool | None:
+    # The columns are the yearly rent and the contract price.
     prices = [row.number("年租金") or row.number("合同价") for row in rows]
     return prices[0] == prices[1] if all(prices) else None
 

@@ -36,6 +36,8 @@ def overdrawn_books(books: Books) -> Iterator[Finding]:
                 overdrawn.discard(book)
             elif book not in overdrawn:
                 overdrawn.add(book)
+                # The positions, from 1, of the rows that are not overdrawn. The last is the index of the
+                # next row.
                 covered = [
                     position for position, row in enumerate(rows, 1) if (amounts.balance[row] or 0) >= 0
                 ]
@@ -85,6 +87,7 @@ def unknown_accounts(books: Books) -> Iterator[Finding]:
     """
     for file in books.ledger.files.values():
         table = file.resource.table
+        # The accounts from a separate column such as 对方科目 (counter account), by row.
         beside = {row: account.text for row, account in table.written_accounts.items() if account.is_beside}
         unclassified = (row for row in beside if file.kinds[row] is EntryKind.UNCLASSIFIED)
         unknown = [row for row in unclassified if not read_title(beside[row])]

@@ -1,4 +1,11 @@
-"""Works out who holds office in a village and when, and whether a text names one of these officers."""
+"""Works out who holds office in a village and when, and whether a text names one of these officers.
+
+The records use these words: 姓名 (name), 职务 (post), 组织 (organisation), 任职日 and 届满日 (a person's
+first and last day in office), 任期起 and 任期止 (start and end of the body's term), 公布日 (date of
+publication), 选举日 (election day), 换届 (general election), 当选 (elected) and 罢免 (recall). A body whose
+name ends in 民委员会 is the villagers' or residents' committee. A variable ``head`` is the row of a
+document's top-level fields.
+"""
 
 from __future__ import annotations
 
@@ -23,11 +30,14 @@ SUPERVISORS = "supervision_committee"
 ELECTION = "election"
 OFFICER_ITEMS = (ROSTER, SUPERVISORS, ELECTION)
 SUPERVISION = "监督委员会"
+# The titles of the committee's chair.
 _HEAD = ("主任", "村主任", "村委会主任", "居委会主任")
+# A title such as 村委会副主任 (deputy chair of the committee). The group captures the bare post, 主任.
 _TITLE = lazy_regex(
     "村?(?:委会|党?总?支部|党总支|监委会?|妇女|妇联|合作社)?副?兼?"
     "(主任|村长|书记|支书|会计|出纳|文书|报账员|组长|理事长|委员)"
 )
+# The official post for each colloquial title.
 _SPOKEN = {"村长": "主任", "支书": "书记"}
 _YEAR = timedelta(366)
 _HAN = "\u3400-\u9fff"

@@ -1,4 +1,8 @@
-"""Decides whether a name refers to one of the village's own bodies, such as its committee."""
+"""Decides whether a name refers to one of the village's own bodies, such as its committee.
+
+In 示范县青溪镇青石村股份经济合作社, the village's "stem" is 青石, the places "above" it are 示范县青溪镇
+(county and town), and the "body" is 股份经济合作社 (shareholding cooperative).
+"""
 
 from __future__ import annotations
 
@@ -11,20 +15,24 @@ from generator.read.formats.cells.plain_text import plain
 
 _VILLAGE = ("村", "社区", "嘎查")
 _TOWNSHIP = ("镇", "乡", "街道办事处", "街道", "办事处", "苏木")
+# The word for a county, banner or district, but not 区 as a part of 社区, 开发区 and the like.
 _COUNTY = lazy_regex("[县旗]|(?<!自治|开发|管理|.[新社园地])区")
 _ABOVE = (*"省市县区旗州盟", *_TOWNSHIP, "中共", "共产党")
 _GROUP = r"第?[\d一二三四五六七八九十]+(?:[组社村队]|(?:[村居]民)?小组)"
 _COLLECTIVE = "(?:集体)?(?:股份)?(?:经济(?:股份)?(?:合作|联合)+[总联]?社|经联社)"
+# What may follow the village's name: a group, committee, collective, party branch or supervisory body.
 _BODY = lazy_regex(
     rf"(?:{_GROUP}|\w{{0,5}}[村居]民小组)?(?:(?:[村居]民?|社区居民)?委员?会?|\w{{0,5}}{_COLLECTIVE}|股份合作社"
     "|[村组]?集体(?:经济(?:组织)?)?|(?:党?总?支部?|党委)(?:委员会)?|[村居]?务监督委员会)?"
 )
+# Endings that only name a bank account or a seal.
 _ASIDES = ("专户", "账户", "基本户", "一般户", "代章", "盖章")
 # How the name of a village body begins after the village's name: "committee", "collective" and so on.
 _BEGINNINGS = (
     *("村委", "居委", "村民委", "居民委", "委"),
     *("股份", "经济", "经联", "集体", "党", "支部", "总支", "村务", "居务", "务"),
 )
+# Signs of another party: a person's name after a group or title, 个人 (individual), or a final 场 (farm).
 _OF_ANOTHER = lazy_regex(rf"[组社队会任记长员计纳][{SURNAMES}]\w\w?$|个人|场$")
 
 
@@ -110,6 +118,7 @@ def lies_here(name: str, village: str, township: str, county: str) -> bool:
     above = _above(name, village)
     town, shire = (re.escape(_proper_name(place)) for place in (township, county))
     start = "(?:^|[省市县区旗州盟共党])"
+    # The ethnic group in the name of an autonomous place, as in 回族自治县.
     people = r"(?:\w*族(?:自治)?)?"
     if town and above.endswith(_TOWNSHIP):
         in_township = re.search(f"(?:{start}|{shire}){town}{people}(?:[镇乡]|街道|苏木)?(?:办事处)?$", above)

@@ -126,6 +126,7 @@ def statement_reminders(books: Books) -> Iterator[Finding]:
             continue
         if not _same_books(statement, ledgers):
             continue
+        # The statement's words are those for opening, income, expense and closing, in that order.
         for side, word in zip(("income", "expense"), statement.item.schema.rows.statement[1:3], strict=True):
             stated, booked = (
                 sum((getattr(flow, side) for resource in tables for flow in flows_of(resource)), ZERO)

@@ -19,6 +19,7 @@ from generator.check.phrases.wording import (
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.plain_text import plain
 
+# Endings that only say that a firm is a shop, an outlet or a factory.
 _SHOPS = (
     *(kind + place for kind in ("经营", "经销", "销售", "批发", "服务") for place in "部处点店"),
     *("门市部", "专卖店", "专营店", "商店", "商行", "商场", "门市", "门店", "超市", "店", "厂"),
@@ -101,6 +102,7 @@ def _keys(name: str) -> tuple[str, ...]:
     """Return the index keys under which other spellings of ``name`` are likely to be found."""
     if _KIND.fullmatch(bare := _bare(name)):
         return (f"={bare}",)
+    # The whole name, and the first and the last two characters of its distinctive part.
     return f"={bare}", firm_of(bare)[1][:2], firm_of(short_name(bare))[1][-2:]
 
 

@@ -1,4 +1,8 @@
-"""Compares the balance in a statement or balance sheet with the ledger that ends on the same date."""
+"""Compares the balance in a statement or balance sheet with the ledger that ends on the same date.
+
+``balance.listed`` are the accounts in the period's ledgers. ``balance.counted`` adds the idle books, which
+only earlier ledgers list. A "waived" warning is shown to nobody; see ``Resource.waived``.
+"""
 
 from __future__ import annotations
 

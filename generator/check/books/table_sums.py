@@ -1,4 +1,12 @@
-"""Reads the amounts in a village's tables that should also appear in its ledger, and their date ranges."""
+"""Reads the amounts in a village's tables that should also appear in its ledger, and their date ranges.
+
+For example, a lease whose column 已收 (received) says 6,000 for 2026 gives a ``TableSum`` of 6,000, to be
+found among that year's income from rent. ``booked_sums`` then looks for the entries.
+
+Other columns are 已付 (paid), 欠收 (arrears), 约定付款日 and 约定日 (due date), 签订日 (signed on), 开始日
+(start date), 开工日 and 完工日 (start and end of the works), 验收日 (accepted on), 种类 (kind), 期初余额
+and 期末余额 (opening and closing balance), and 本期增加 and 本期减少 (increase and decrease).
+"""
 
 from __future__ import annotations
 
@@ -20,6 +28,7 @@ from generator.subjects.finance.rows import Row
 _DAY = timedelta(1)
 _MONTH = timedelta(31)
 _YEAR = timedelta(365)
+# The kinds of debt that others owe to the village: receivables and other claims.
 OWED_TO_US = ("应收款", "其他债权")
 
 
@@ -99,6 +108,7 @@ def _of_period(books: Books, row: Row, column: str, kind: BookingKind) -> TableS
         drawn = drawn_up(books, row)
         last = books.last_day
         is_posted = (item, row.resource.stem) in books.once(posting_days)
+        # A posted table needs the ledger up to the last month that had ended when it was drawn up.
         until = (drawn + _DAY).replace(day=1) - _DAY if is_posted else min(drawn, last)
         # The table may already include payments that fell due after the ledger's last date.
         days = filter(None, map(row.day, ("约定付款日", "约定日", "完工日", "验收日")))
@@ -195,7 +205,9 @@ def _first_listed(books: Books, item: str, columns: tuple[str, ...]) -> Iterator
 def _funds(item: str, column: str, kind: BookingKind, books: Books) -> Iterator[TableSum]:
     seen = set()
     for row in books.rows(item):
+        # 物资 means goods. A donation is money only if its description ends in 款 or 金 ("money").
         is_goods = row.text("种类") == "物资" or (item == "donations" and row.text("款物")[-1:] not in "款金")
+        # The factor converts the unit to yuan. It is 0 or None for a row that is not money.
         factor = {"元": 1, "万元": 10_000, "": 0 if is_goods else 1}.get(row.role("measure"))
         if not factor or (item == "operating_funds" and row.text("来源") in ("集体", "其他")):
             continue

@@ -1,4 +1,8 @@
-"""The contracts, projects, funds and debts to which the ledger's money can belong."""
+"""The contracts, projects, funds and debts to which the ledger's money can belong.
+
+Each of them is called a "thing". A ledger entry cites one by a ``Ref``, which is a word and a key, as in
+合同 2024-03 (contract 2024-03).
+"""
 
 from __future__ import annotations
 
@@ -31,7 +35,9 @@ _BOOKED_AS: dict[tuple[str, bool], tuple[str, ...]] = {
     ("land_compensation", False): (Nature.PASSED_ON,),
     ("distribution", False): ("分红", "福利慰问"),
 }
+# The ledger category of the rent, by the type of contract: a lease, or farmland, grassland or forest.
 _RENT_OF = {"租赁": "租赁收入", "耕地承包": "发包收入", "草地承包": "发包收入", "林地承包": "发包收入"}
+# The columns that may name the other party, and those that may hold an amount of money.
 _PARTIES = ("承包方", "施工单位", "对方")
 _SUMS = ("年租金", "已收", "合同价", "结算价", "已付", "收到", "分配到户", "本期增加", "本期减少", "成员分配")
 

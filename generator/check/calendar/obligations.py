@@ -1,6 +1,9 @@
 """Works out which periods a village must disclose, and the status of each on a given day.
 
 The register is the village's publications.csv. 本期无 ("nil") marks a period with nothing to report.
+
+A "line" is a row of the register, and a record is "posted" when the register gives its first day of
+display. A due date is "binding" if a statute sets it, and otherwise only a suggestion.
 """
 
 from __future__ import annotations
@@ -186,11 +189,13 @@ def _covered_periods(package: Package, config: CountyConfig) -> set[tuple[str, P
             covered.add((item.name, Period.holding(period.end, item.period_kind)))
     for resource in resources:
         item, year = resource.item, resource.period
+        # The file covers a year, although the item is due more often.
         if item.period_kind and item.period_kind != year.kind == "year" and item.yearly:
             parts = {(item.name, part) for part in year.parts(item.period_kind)}
             if covered.isdisjoint(parts):
                 covered |= parts - {(item.name, _nil_period(line)) for line in nil_lines(package, item.name)}
     for host in config.catalogue.latest():
+        # ``host`` is an item of lists, and ``also_holds`` names the item that has only their totals.
         if host.is_private and host.accepts.also_holds and host.period_kind:
             totals = (
                 hosted.period

@@ -1,4 +1,7 @@
-"""Checks a village's register of postings (publications.csv) against its files and its due dates."""
+"""Checks a village's register of postings (publications.csv) against its files and its due dates.
+
+Findings point at the register's columns 期间 (period), 张贴起 (posted from) and 张贴止 (posted until).
+"""
 
 from __future__ import annotations
 
@@ -92,6 +95,7 @@ def _unknown_holiday_findings(
         for article in legal_basis_of(item, kind, config, display.start):
             if workdays := article.number("display_workdays"):
                 years.add(config.workdays.lacking_year(display.start - timedelta(days=1), workdays))
+    # ``lacking_year`` returns 0 if the holidays are known.
     for year in sorted(years - {0}):
         path = obligation.resource.path if obligation.resource else _folder_of(package, item, config)
         yield Finding.of("holidays-unknown", Place(path), year=year)

@@ -140,6 +140,8 @@ def _excess(place: Place, row: Row, name: str, count: int, ceiling: Ceiling | No
 
 def _round_findings(resource: Resource, rounds: Table, row: Row, line: int) -> Iterator[Finding]:
     names = role_names(rounds)
+    # In each pair, the first count cannot exceed the second. ``holders`` are the voters who held proxies,
+    # and ``most_held`` is the largest number that one of them held.
     limits = (
         ("voted", "registered"),
         ("issued", "registered"),

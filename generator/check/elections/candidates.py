@@ -1,6 +1,10 @@
 """Checks an election's candidates and winners, its committees, and the dates of its announcements.
 
 Rows are keyed by the roles of their columns; ``told`` is the day on which the result was announced.
+
+A "race" is the candidates for one post in one round. An election's ``records`` are the files of its first
+round and of its run-offs. The topics passed to ``in_force``, such as "tie", are keys of
+``election_articles.ARTICLES``.
 """
 
 from __future__ import annotations
@@ -61,12 +65,15 @@ class Contest(VoteCheck):
     rounds: Part
     seats: Part
     results: Part
+    # The words in a record for the first round, a winner, a general election and a woman.
     first: Text
     elected: Text
     whole: Text
     woman: Text
     committee: Part = ""
+    # The methods of nomination under which there are no nominated candidates.
     without: Texts = ()
+    # The word that marks a member of the election committee as a candidate's relative.
     relative: Text = ""
     # The posts that have one seat, whether or not the record says so.
     single: Texts = ()

@@ -31,6 +31,7 @@ def may_elect_other_body(resource: Resource) -> bool:
 
 @per_village
 def _may_name_other_body(resource: Resource, results: str) -> bool:
+    # 选举事项 is the field that says what was elected.
     subjects = (head_of(resource).get("lead"), *resource.table.values.get("选举事项", ()))
     title = " ".join(filter(None, subjects))
     rows = [row for row, _line in by_role(resource.table_of(results))]

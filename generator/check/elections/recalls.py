@@ -79,6 +79,7 @@ class Recall(VoteCheck):
                 round=self.part,
             )
         for required in poll.votes_required(law):
+            # The stated result contradicts the votes. A failed recall is right if too few people voted.
             if motion.has_passed != required.is_met(motion.yes) and (motion.has_passed or not missed):
                 yield finding(
                     "recall-result",

@@ -19,6 +19,7 @@ from generator.core.values.finding import Finding
 _EARLY_START = timedelta(days=62)
 _FIRST = date.min + _EARLY_START
 _YEAR = 366
+# The first day, the last day, and the title of the item that records the term.
 Term = tuple[date, date, str]
 
 

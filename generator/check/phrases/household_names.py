@@ -18,9 +18,11 @@ _HOUSEHOLD = lazy_regex(
     rf"(\w{{2,}}?)(?:(?:[一全]?户|户主|[一全]家|家庭|夫[妇妻]|等)(?:{_NUMBER}[口人户]人?)?|等[人户]"
     rf"|{_NUMBER}[口人]|(?<=\w{{3}})(?<!(?:{_COMPOUND}).)家)?"
 )
+# A name, followed by a word for a spouse, parent, child or dependant.
 _RELATIVE = lazy_regex(
     r"(\w{2,}?)[之的]?(?:妻子?|丈?夫|配偶|老伴|[父母]亲?|儿[子媳]|女儿|家属|(?<=之)[子女])"
 )
+# An optional village, then the group's own name and its number (both captured), then the word for group.
 _GROUP = lazy_regex(
     rf"(?:\w{{2,}}(?:村(?!民)|社区)(?=.))?(\D*?)(?:第?({_NUMBER}))?(?:[村居]民|生产)?小?[组社队]?"
 )

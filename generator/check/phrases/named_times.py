@@ -14,10 +14,12 @@ from generator.read.formats.cells.plain_text import plain
 
 _NUMBER = r"\d\d?|[一二三四五六七八九十]{1,3}"
 _YEAR_NUMBER = rf"20\d\d|{CHINESE_YEAR}"
+# A date such as 2026-03-05, 3月5 or 20260305. The first three groups, or else the last three, are set.
 _DAY = lazy_regex(
     rf"(?<![\d.-])(?:({_YEAR_NUMBER})[-./年])?({_NUMBER})[-./月]({_NUMBER})(?![\d月万元])|(20\d\d)(\d\d)(\d\d)"
 )
 _YEAR = lazy_regex(rf"(?<!\d)({_YEAR_NUMBER})年")
+# Months or quarters, such as 3月, 1-3月 and 二季度, or 上半年 and 下半年 (first and second half-year).
 _MONTHS = lazy_regex(rf"(?<!\d)(?:({_NUMBER})[-—~至到、])?({_NUMBER})(月|季度)|([上下])半年")
 # A month without a year is taken as last year's if it is more than this many months ahead, because money is
 # paid in arrears more often than in advance.

@@ -1,4 +1,8 @@
-"""Normalises and compares free text: topics, places and names of parties."""
+"""Normalises and compares free text: topics, places and names of parties.
+
+A text's "subject" is its topic without places, numbers and words about payment; see ``subject_of``. Its
+"matter" also lacks generic words such as "equipment". A "place" is a villagers' group or a house number.
+"""
 
 from __future__ import annotations
 

@@ -15,17 +15,23 @@ from generator.read.formats.cells.plain_text import plain
 UNREAD = "?元"
 _DIGIT = "一二两三四五六七八九壹贰叁肆伍陆柒捌玖"
 _NUMBER = r"\d+(?:[.,]\d+)*"
+# A number in digits or Chinese numerals, with any currency sign or unit: ¥3,500, 3.5万元 or 三万五.
 _FIGURE = lazy_regex(
     rf"(?P<sign>¥)?(?P<figure>(?:{_NUMBER}|[{_DIGIT}](?!\d)|[十拾])"
     rf"(?:{_NUMBER}|[{_DIGIT}零〇十百千万亿拾佰仟萬点几多余来半])*)"
     rf"(?P<unit>[元圆](?:[{_DIGIT}]角(?:[{_DIGIT}]分)?)?|块(?:钱|(?!\w)))?"
 )
+# Units other than money, such as mu, tonnes, people and households.
 _MEASURE = lazy_regex("[亩斤株棵吨米方人户块只头尾羽袋个件套张度]|平[方米]|公[斤里顷]|立方|千[克瓦]")
+# Thousands that are separated by spaces, as in 35 000.
 _GROUPED = lazy_regex(r"(?<![\d.\-/])\d{1,3}(?:\s\d{3})+(?!\d)")
+# A space between two numbers, or a comma between a date and a number. Neither may join them.
 _APART = lazy_regex(r"(?<=\d)\s+(?=\d)|(?:(?<=\d[-/]\d)|(?<=\d[-/]\d\d))[,，](?=\d)")
 _CLIPPED = lazy_regex("([万千百])[一二两三四五六七八九]$")
 _NEXT_UNIT = {"万": "千", "千": "百", "百": "十"}
+# An amount that is repeated at once, usually in words (大写), and must count only once.
 _RESTATED = lazy_regex(r"(?<![\d.])([\d.]+元)整?[(,](?:[大小]写|人民币|即|:|(?<=\())+\1整?\)?")
+# In 分别为3和5万元 ("3 and 5 ten-thousand yuan respectively"), the first amount lacks its unit.
 _SHARED_UNIT = lazy_regex(r"(分别[^。;]*?\d[和与及、])[\d.]+元")
 _SUM = lazy_regex(r"([\d.]*\d)元")
 

@@ -1,4 +1,8 @@
-"""Finds the findings that a merge request or a push adds to those that the county had before."""
+"""Finds the findings that a merge request or a push adds to those that the county had before.
+
+A "proposal" is such a request or push, and it "brings" the findings that its base commit does not have. A
+"reading" is a line that shows how a record was understood; see ``core.values.reading``.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Collects all findings of a county without rendering or writing anything."""
+"""Collects all findings of a county without rendering or writing anything.
+
+A "leak" is personal data where it must not be. A "reading" is a line that shows how a record was
+understood; see ``core.values.reading``.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Formats readings as lines for a terminal."""
+"""Formats readings for a terminal. A reading shows the main figures that were read from one record."""
 
 from __future__ import annotations
 

@@ -47,6 +47,7 @@ class SourceLines:
         # If the file has an error, its warnings may be about the version that stays published.
         errors = [finding for finding in findings if finding.is_error]
         places = [finding.place for finding in errors or findings if finding.place.line]
+        # Never quote a line that may have a person's name in a sub-account.
         named = {finding.place.line for finding in findings if finding.code == "sub-account-name"}
         places = [place for place in places if place.line not in named]
         subject = parse_record_path(file, self._config)
@@ -104,6 +105,7 @@ def _table_lines(text: str, places: Sequence[Place], schema: TableSchema) -> dic
     if not any(fields):
         return {}
     names = [field.name if field else label for field, label in zip(fields, rows[heading], strict=True)]
+    # One cell, quoted or not, and the separator after it.
     cell = re.compile(rf'( *"(?:[^"]|"")*"|[^{separator}]*)[{separator}]')
     written = dict(enumerate(rows_as_written(text, separator), 1))
     quoted = {}

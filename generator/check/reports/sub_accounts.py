@@ -1,4 +1,8 @@
-"""Reports the sub-accounts that the reader left out of a village's committed ledgers."""
+"""Reports the sub-accounts that the reader left out of a village's committed ledgers.
+
+In 内部往来—张三 (internal accounts, Zhang San), the sub-account 张三 may be a person. It is not published
+on the site, but it is still in the committed file.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,9 @@
 """Keeps the categories that version 0.5 read, since stored answers and reconciliations hold their digests.
 
 That version did not know the statutory chart. It kept codes and sub-accounts, and ignored 对方科目.
+
+The "chart" is the statutory chart of accounts; see ``core.config.catalogue.chart``. 对方科目 is a ledger's
+column for the counter account of each entry.
 """
 
 from __future__ import annotations

@@ -186,7 +186,7 @@ def load_config(
 
 
 def written_rules(options: Mapping[str, object]) -> list[Mapping[str, Any]]:
-    """Return the rules in the YAML of a check, which ``checks/`` has yet to validate."""
+    """Return the rules in the YAML of a check, which ``generator.check`` has yet to validate."""
     rules = options.get("rules")
     return [rule for rule in rules if isinstance(rule, dict)] if isinstance(rules, list) else []
 

@@ -1,4 +1,7 @@
-"""The settings that the administrator changes at the desk; the server takes no others from it."""
+"""The settings that the administrator changes at the desk; the server takes no others from it.
+
+The desk is the web application for clerks and reviewers. ``PAGES`` lists the settings on each of its forms.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 
 Thresholds and dates are logged as they are. Every other setting is logged as a digest, because it may hold a
 phone number or a name.
+
+An "aspect" is a named value in the log; see ``core.values.shown_records``. The setting ``doors`` lists the
+items that are featured on home pages.
 """
 
 from __future__ import annotations

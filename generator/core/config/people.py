@@ -16,6 +16,7 @@ from generator.core.values.finding import SetupError
 FILE = "site_config/people.yaml"
 EVERYWHERE = "."
 _NAME = re.compile(r"[a-z0-9][a-z0-9-]{0,63}")
+# Everywhere ("."), the county's office, a township, or a village or the office of a township.
 _PLACE = re.compile(r"\.|_county|[a-z0-9][a-z0-9-]{0,39}(?:/(?:_township|[a-z0-9][a-z0-9-]{0,39}))?")
 _ACCOUNT = re.compile(r"@?[A-Za-z0-9][A-Za-z0-9_.-]{0,99}(?:/[A-Za-z0-9_.-]{1,100})*")
 _ROLE_LENGTH = 40
@@ -174,6 +175,7 @@ def without_person(before: bytes, name: str) -> bytes | None:
     """Return people.yaml without one reviewer's lines; None if removing lines cannot achieve that."""
     staff = staff_in(before)
     expected = staff._replace(reviewers=tuple(person for person in staff.reviewers if person.name != name))
+    # Each match is an entry of a YAML list, with the more deeply indented lines that continue it.
     for item in re.finditer(rb"^( *)- .*\n?(?:\1 +[^\s#].*\n?)*", before, re.MULTILINE):
         after = before[: item.start()] + before[item.end() :]
         with suppress(SetupError):

@@ -15,6 +15,7 @@ MAPPINGS = "mappings"
 BANK_FOLDER = "_bank"
 # The months that agree with the bank statements, in a village's public folder.
 BANK_MARKS = "reconciled.csv"
+# A village's file has at least a township, a village and a name in its path.
 _LEAST_PARTS = 3
 
 

@@ -3,6 +3,8 @@
 A county made by version 0.6.0 or earlier has a copy of every such file, and a file that it lacks was deleted
 on purpose. A newer county has only the files that it adds or changes. Its lock says so, and the program's
 built-in files then count as if they were in the county's folders.
+
+The "lock" is site_config/engine.lock, which names the version of the program that the county was made for.
 """
 
 from __future__ import annotations

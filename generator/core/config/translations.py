@@ -1,4 +1,8 @@
-"""Loads gettext catalogues: those that ship with the package, and a county's in site_config/locale."""
+"""Loads gettext catalogues: those that ship with the package, and a county's in site_config/locale.
+
+"Messages" are the program's own sentences. "Terms" are the words of schemas and settings, such as the names
+of columns. Both are looked up by their simplified Chinese text, the ``SOURCE`` language.
+"""
 
 from __future__ import annotations
 

@@ -3,6 +3,8 @@
 A vocabulary has the shape of its schema, except that its fields are a mapping by name. Words for a field,
 part, category or answer that the schema lacks are ignored, because an upgrade renews the vocabulary of a
 county that has edited the schema. Merging never fails, since the privacy scan also reads invalid schemas.
+
+The words are other names that clerks use for a column or a choice, and keywords that suggest a category.
 """
 
 from __future__ import annotations

@@ -1,4 +1,7 @@
-"""Lists commit messages, along a history or at the refs of a repository."""
+"""Lists commit messages, along a history or at the refs of a repository.
+
+The "notes" of ``list_notes`` are commit messages, and have nothing to do with ``git notes``.
+"""
 
 from __future__ import annotations
 

@@ -11,6 +11,7 @@ from generator.core.git.run_git import git_output, git_text, run_git, try_git
 from generator.core.git.sshsig import sign, signing_key
 
 _NAMESPACE = "git"
+# A commit's signature header: its name, and its value with the indented lines that continue it.
 _SIGNATURE = re.compile(rb"^(gpgsig\S*) ?(.*\n(?: .*\n)*)", re.MULTILINE)
 # A line of allowed_signers without patterns, dates or a certificate authority.
 _PLAIN_LINE = re.compile(

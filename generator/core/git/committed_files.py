@@ -20,6 +20,7 @@ def copy_committed(root: Path, commit: str, names: Iterable[str], target: Path) 
         for entry in filter(None, listing.split("\0")):
             metadata, _tab, path = entry.partition("\t")
             destination = (target / path).resolve()
+            # The modes 100644 and 100755 are those of regular files.
             if metadata.startswith("100") and destination.is_relative_to(target):
                 destination.parent.mkdir(parents=True, exist_ok=True)
                 destination.write_bytes(reader.read(metadata.split()[2]) or b"")

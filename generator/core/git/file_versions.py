@@ -12,6 +12,7 @@ from typing import NamedTuple
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.run_git import git_output
 
+# One entry of git's raw output. The groups are the new blob, the status letter and the path.
 _RAW_CHANGE = re.compile(r":\d+ \d+ \w+ (\w+) (\w)\0([^\0]*)\0")
 
 

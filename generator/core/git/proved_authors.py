@@ -69,6 +69,7 @@ def authors_by_path(root: Path, old: str, new: str, pushes: Sequence[Push]) -> d
         span = f"{push.old}...{push.new}"
         sides = git_lines(root, "rev-list", "--left-right", span, "--") if is_named else ()
         # A push that replaces commits is a purge, and its pusher did not write the rewritten commits.
+        # Git marks a commit that the push added with ">", and one that it dropped with "<".
         if all(line.startswith(">") for line in sides):
             accounts = {line[1:]: push.account for line in sides} | accounts
     authors: dict[str, list[set[str]]] = {}
@@ -109,6 +110,7 @@ def _commits(root: Path, old: str, new: str) -> Iterator[tuple[str, str, list[st
             commit, *parents = ids.split()
             verdict, _space, signer = signature.partition(" ")
             names = {path.removeprefix("\n") for path in paths} | _overruled(root, commit, parents)
+            # "G" is git's verdict for a good signature by an allowed key.
             yield commit, signer if verdict == "G" else "", sorted(names - {""})
 
 

@@ -1,4 +1,7 @@
-"""Detects from git's own files, without starting git, whether refs may have moved."""
+"""Detects from git's own files, without starting git, whether refs may have moved.
+
+A "stamp" is a value that is only compared with an earlier one: if both are equal, nothing has moved.
+"""
 
 from __future__ import annotations
 

@@ -16,6 +16,7 @@ _MODIFIED = ("status", "--porcelain", "-z", "--no-renames", "--untracked-files=n
 _UNTRACKED = ("ls-files", "--others", "--directory", "-z")
 # An index entry is the line "H 100644 <blob> 0<tab><path>" and indented lines with the file's stat data.
 _INDEX = ("ls-files", "-v", "--stage", "--debug")
+# A run of entries whose paths begin with the same two names, which the group captures.
 _ENTRIES_OF_A_FOLDER = re.compile(rb'[^\t]*\t"?([^/\n]*/?[^/\n]*).*\n(?: .*\n|[^\t]*\t"?\1/.*\n)*')
 _STAT_EXCEPT_SIZE = re.compile(rb"\n  (?:ctime|mtime|dev|uid): .*")
 _REGULAR_FILE = b"\nH 100"

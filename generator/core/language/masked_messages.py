@@ -1,4 +1,7 @@
-"""Masks personal data in a lazy message, so that the masked sentence can still be translated."""
+"""Masks personal data in a lazy message, so that the masked sentence can still be translated.
+
+A "lazy" message remembers its template and the values of its placeholders ("facts"); see ``translate``.
+"""
 
 from __future__ import annotations
 

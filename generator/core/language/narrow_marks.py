@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+# "Narrow" marks are the ASCII ones, as opposed to the full-width marks of Chinese.
 _NARROW_MARKS = str.maketrans({"：": ": ", "；": "; ", "、": ", "})
 
 

@@ -1,6 +1,8 @@
 """Finds the message behind a stored note, so that the note can be shown in the reader's language.
 
 Commits and question logs store only Chinese text. Nothing is decided from the message that is found here.
+
+A "fact" is the value of a message's placeholder; see ``translate``. A "reading" is one way to match a text.
 """
 
 from __future__ import annotations

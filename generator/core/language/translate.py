@@ -6,6 +6,10 @@ text identifies the message: it is what we store and sign, and the key of all ot
 Printed text is in the user's language, and stored text is in the county's. For a user of another language, a
 command runs under ``lazy_messages``, so every text is still Chinese until ``for_user`` translates it. A text
 that loses its template before then (in an f-string, or in ``str.join``) is printed in Chinese.
+
+A "message" is a sentence of the program, and its "facts" are the values of its placeholders. A "term" is a
+word of the schemas or settings, such as the name of a column. The "current" language is that of the page or
+report being made, and the "user's" is that of the person who ran the command.
 """
 
 from __future__ import annotations

@@ -20,6 +20,7 @@ from generator.core.values.finding import HaltError, SetupError
 _FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
 _FORBIDDEN = (errno.EACCES, errno.EPERM, errno.EROFS)
 _NO_FOLDER = (errno.EEXIST, errno.ENOTDIR)
+# The temporary file of ``write_atomic``, such as .index.html.1234. The group is the real name.
 _TEMPORARY_NAME = r"(?<=[/\\])\.([^/\\]+)\.[0-9]+$"
 # The messages of git and SQLite for a full disk.
 _FULL_WORDS = lazy_regex("No space left on device|Disk quota exceeded|disk is full")

@@ -15,6 +15,7 @@ from generator import PACKAGE_FOLDER, SHIPPED_FOLDER
 
 _PACKAGE = "generator/"
 _API = ("cunwu/__init__.py", "cunwu/py.typed")
+# Where a wheel keeps the files of ``_NEEDED``, which a checkout has at its top.
 _SHIPPED = "generator/admin/county/shipped/"
 # Not the sample's records: somebody may have tried real lists in a checkout.
 _NEEDED = (

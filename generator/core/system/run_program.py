@@ -90,6 +90,7 @@ def log_program(command: Sequence[str]) -> None:
     """Log a program and its subcommand for --verbose. Other arguments may be names, and are left out."""
     if not is_verbose():
         return
+    # Skip setpriv and its two arguments, and log the program that it starts.
     if command[0] == "setpriv":
         command = command[3:]
     verb = ""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+# Eleven digits or more may be a phone, card or ID number. An ID number may end in X.
 _LONG_NUMBER = re.compile(r"[0-9]{11,}[0-9Xx]?")
 _INVOICE_DIGITS = 20
 _SHOWN_INVOICE_DIGITS = 4

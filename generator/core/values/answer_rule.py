@@ -1,4 +1,8 @@
-"""What an item declares under ``answers``: how people ask, and how each answer is computed."""
+"""What an item declares under ``answers``: how people ask, and how each answer is computed.
+
+An answer is a sentence computed from a record, such as "{count} contracts bring {年租金:sum} a year". Each
+placeholder names a column, and may add an operation after a colon.
+"""
 
 from __future__ import annotations
 

@@ -13,7 +13,9 @@ from typing import NamedTuple
 
 from generator.core.language import _, pgettext, with_term
 
+# Begins a scheme's name that is spelt in Punycode; see ``schemes``.
 _ENCODED = "xn--"
+# A scheme that ends in a number or in a single letter, as in farmland-2 and farmland-b.
 _LABELLED = r"(?P<scheme>.*?)-?(?P<label>[0-9]+|(?<=-)[a-z])"
 # A longer number is a year or a date, and does not count batches.
 _MOST_DIGITS = 2

@@ -2,6 +2,9 @@
 
 A decision concerns one posting, which is identified by the list and its registered dates. If a clerk
 registers other dates, those dates therefore apply as they are written.
+
+A "pipeline" is the code host's job that publishes the site. An "aspect" is a named value in the publication
+log; see ``shown_records``.
 """
 
 from __future__ import annotations

@@ -24,6 +24,7 @@ from generator.core.language.shipped_catalogue import chinese_text
 from generator.core.language.translate import current_language, translated_as
 from generator.core.values.period import Period
 
+# The reason for a table whose balances changed only because an earlier table was corrected.
 _FOLLOWING = stored_word(
     "随{title}改动，结余和合计跟着改", "Recalculate balances and totals after the change to {title}"
 )

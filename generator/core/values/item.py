@@ -1,4 +1,9 @@
-"""A disclosure item: what is disclosed, in which columns, how often and on which legal basis."""
+"""A disclosure item: what is disclosed, in which columns, how often and on which legal basis.
+
+A record is either a table or a "document". A document's "head" is its top-level fields, and its "parts" are
+its lists, such as the candidates of an election. An "open list" is a column that offers standard words but
+accepts a village's own. A "scheme" is a particular subsidy, and a "batch" is one of its payments.
+"""
 
 from __future__ import annotations
 
@@ -73,8 +78,9 @@ class Field:
     default: str = ""
     # Other words for the allowed values, each with the value that it stands for.
     spellings: tuple[tuple[str, str], ...] = ()
-    # Words that a heading or key may have around a name of the field, and still mean it.
+    # Words that a heading or key may have around a name of the field, such as "total" in "total votes".
     fillers: tuple[str, ...] = ()
+    # Any heading that ends in one of these words means this field.
     heads: tuple[str, ...] = ()
     # A number is written to its ``step``, but may have more decimals.
     may_be_finer: bool = False
@@ -408,7 +414,7 @@ class Guide(NamedTuple):
 
 
 class CheckType(Protocol):
-    """What an item knows of the classes in ``checks/``."""
+    """What an item knows of the classes in ``generator.check``."""
 
     name: ClassVar[str]
 

@@ -1,4 +1,8 @@
-"""The totals and salted hash that remain of a list of persons after it expires."""
+"""The totals and salted hash that remain of a list of persons after it expires.
+
+To "seal" a list is to make this commitment. A commitment "binds" a list if it was made from exactly those
+rows. A list's ``standard`` is the rate at which it pays, such as 110 yuan for each 亩 (mu) of land.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +19,7 @@ from generator.core.values.table import ZERO, Table
 _BLOCK = 64  # bytes of one block of SHA-256, to which HMAC fills up its key
 _INNER_PAD = bytes(code ^ 0x36 for code in range(256))
 _OUTER_PAD = bytes(code ^ 0x5C for code in range(256))
+# People and households.
 COUNTED_UNITS = ("人", "户")
 # Takes the place of the unit of a rate whose list does not state one.
 NO_UNIT = ""
@@ -249,6 +254,7 @@ def _json_rows(rows: Sequence[Sequence[str]]) -> list[bytes]:
     joined = list(map('","'.join, rows))
     all_text = "".join(joined)
     # Among printable characters, JSON escapes only the backslash and the quote.
+    # The quotation marks that joining has added: two between each pair of cells.
     quotes = 2 * sum(map(len, rows)) - 2 * len(rows)
     if rows and all_text.isprintable() and "\\" not in all_text and all_text.count('"') == quotes:
         return ('["' + '"]\n["'.join(joined) + '"]').encode().split(b"\n")

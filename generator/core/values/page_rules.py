@@ -2,6 +2,8 @@
 
 The "rules" aspect of a record is one digest of both, so a change of that digest does not show which of them
 changed. A village's aspect ``OPTIONAL`` therefore breaks down each digest that covers an optional column.
+
+An "aspect" is a named value that the publication log stores about a page; see ``shown_records``.
 """
 
 from __future__ import annotations

@@ -1,4 +1,13 @@
-"""A resource is one file of one item and period; a package is all resources of a village."""
+"""A resource is one file of one item and period; a package is all resources of a village.
+
+A file's "stem" is its name without the suffix: a period and perhaps a "slug", as in 2026-03--east. A
+resource is "held back" if an error keeps it off the site, and "shown" once it has been published.
+
+In a ledger, a "book" is the money of one owner in one account. A "book set" is a run of files in which the
+same name means the same book: 2026-03--east and 2026-04--east are in the set "east". A period is "split" if
+several files divide one book by date. A "strand" keeps tables of different lengths apart where they cover
+the same money, such as the quarterly and the yearly statements.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +33,7 @@ from generator.core.values.period import Period, stem_of
 from generator.core.values.table import Table
 from generator.core.values.village import Village
 
-# The fact that marks a finding as one of ``Resource.waived``.
+# The key in ``Finding.facts`` that marks a warning which nobody is shown; see ``Resource.waived``.
 WAIVED = "is_waived"
 # The errors that another file can cause. They hold back no table that ``was_shown``.
 BETWEEN_FILES = frozenset(("continuity", "cross-total", "opening-missing", "book-unnamed", "word-doubt"))

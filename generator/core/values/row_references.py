@@ -2,6 +2,9 @@
 
 A row's "number" is what ``row_keys`` gives for today's table. Its "reference" is in its link and its inquiry
 number, and never passes to another row.
+
+For example, if the second of three rows is deleted from a table without a key, the last row has the number
+2 but keeps the reference 3.
 """
 
 from __future__ import annotations

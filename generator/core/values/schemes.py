@@ -2,6 +2,9 @@
 
 The name is in the path, in Punycode as in a Chinese host name. So history, log and register know it, and it
 outlives the list.
+
+A scheme is a particular subsidy. Its name is "harmless" if it reveals nothing about the recipients. A rice
+subsidy is harmless, and help for an illness is not.
 """
 
 from __future__ import annotations
@@ -12,6 +15,7 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 _MARK = "xn--"
+# Added to the code of an ASCII sign, this gives its full-width form.
 _TO_FULL_WIDTH = 0xFEE0
 
 

@@ -190,6 +190,7 @@ class Table:
     def written_words(self, name: str) -> Sequence[Any]:
         """Return a column for readers: an open list in the village's words, where ``values`` has ours."""
         cells = self.values[name]
+        # The labels of a financial statement are categories too.
         is_line = self.schema.rows.statement and name == self.schema.name_of("lead")
         if not (is_line or name in self.schema.open_fields) or name not in self.texts:
             return cells

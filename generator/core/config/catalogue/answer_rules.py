@@ -1,4 +1,9 @@
-"""Loads an item's ``answers``, and refuses what could not be computed or would be false."""
+"""Loads an item's ``answers``, and refuses what could not be computed or would be false.
+
+``core.values.answer_rule`` explains what an answer is. An "operation" follows a column in a placeholder, as
+in {金额:sum}. A "stock" is a figure at one moment, such as a balance, which cannot be added up over
+periods.
+"""
 
 from __future__ import annotations
 

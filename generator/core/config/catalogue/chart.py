@@ -2,6 +2,9 @@
 
 Accounts are known by name. A code decides nothing, because the charts of 2004, of 2024 and of bookkeeping
 programs number them differently. The table is part of the program, so it also serves older schemas.
+
+An "account" here is a heading of bookkeeping (科目), such as 管理费用 (administrative expenses), and not a
+bank account. A "side" is income or expense, and a "category" is one of the ledger schema's standard words.
 """
 
 from __future__ import annotations
@@ -14,8 +17,10 @@ from typing import NamedTuple
 
 from generator.core.values.nature import Nature
 
+# The categories "internal transfer" and "money owed or owing".
 TRANSFER = "内部转账"
 UNSETTLED = "往来款"
+# The headings "counter account" and "sub-account".
 OTHER_SIDE_HEADING = "对方科目"
 DETAIL_HEADING = "明细科目"
 

@@ -10,8 +10,10 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.finding import SetupError
 from generator.core.values.item import DisclosureItem, Field
 
+# How a list may show names during its display period, and after it.
 NAMES_DURING = ("full", "mask")
 NAMES_AFTER = ("totals", "mask")
+# Headings for private individuals: name, head of household, applicant, recipient, patient and so on.
 _PERSON_HEADING = lazy_regex(
     "姓名|户主|申请人|享受人|受益人|领取人|领款人|当事人|监护人|患者|病人|家长|学生|儿童|老人|残疾人|"
     "被救助|被帮扶|"
@@ -25,6 +27,7 @@ _POSSIBLE_PERSON = lazy_regex(
     re.IGNORECASE,
 )
 _WORD_BREAK = lazy_regex("[_0-9]|(?<=[a-z])(?=[A-Z])")
+# Headings of counts, amounts and numbers, such as 学生人数 (number of students), which hold no names.
 _NUMBER_HEADING = lazy_regex("人数|数量|金额|电话|号|证|数$")
 # Headings of identifiers: no table may have them; the importer drops them and checks refuse them.
 _IDENTIFIERS: tuple[tuple[str, re.Pattern[str]], ...] = (

@@ -1,4 +1,9 @@
-"""Rejects regular expressions in schemas that could backtrack catastrophically."""
+"""Rejects regular expressions in schemas that could backtrack catastrophically.
+
+The argument of a repeat is (least, most, pattern), that of a "BRANCH" is (None, alternatives), and that of
+a "SUBPATTERN" ends with its pattern. "IN" is a character class, and "AT" is an anchor. Sets of characters
+are compared on a sample, the ``alphabet``.
+"""
 
 from __future__ import annotations
 

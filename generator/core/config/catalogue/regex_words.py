@@ -1,4 +1,7 @@
-"""Recognises a repeated choice of words in a regular expression, such as ``(,(red|green))*``."""
+"""Recognises a repeated choice of words in a regular expression, such as ``(,(red|green))*``.
+
+The "tree" comes from Python's own parser; ``regex_safety`` describes its nodes.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,10 @@
 """Derives from an item's checks what the reader must know about its rows.
 
 The checks validate their own options later, so an option of the wrong shape is ignored here.
+
+For example, the check ``running_balance`` says which columns identify an account. The "chart" is the
+statutory chart of accounts, and a "nature" says why money is neither income nor expense; see
+``core.values.nature``.
 """
 
 from __future__ import annotations
@@ -12,6 +16,7 @@ from generator.core.config.catalogue.chart import UNSETTLED
 from generator.core.values.item import DisclosureItem, Field, RowRules
 from generator.core.values.nature import Nature
 
+# Headings of a column that only numbers the rows: "serial number", "number" and "line".
 _COUNTERS = ("序号", "编号", "行次")
 
 

@@ -70,6 +70,8 @@ from generator.core.values.village import KINDS
 PRIVACIES = ("surname", "hidden", "alias", "public")
 REGISTER = "publications"
 # The columns of publications.csv that are read by name, each with its type and whether it must be filled in.
+# They are the item, period, attempt, kind, preparer, reviewer, date of review, first and last day of
+# posting, place and note.
 REGISTER_COLUMNS: Mapping[str, tuple[str, bool]] = {
     "项目": ("string", True),
     "期间": ("string", True),
@@ -152,6 +154,8 @@ def load_catalogue(
     for item in register:
         _require_register(item)
     versions = {name: _in_order(items) for name, items in sorted(by_name.items())}
+    # A ledger's folder may also hold financial statements. Link those to the ledger, whose categories they
+    # use.
     for *_older, host in list(versions.values()):
         if host.is_ledger and host.schema.name_of("category") and host.accepts.also_holds in versions:
             versions[host.accepts.also_holds] = tuple(

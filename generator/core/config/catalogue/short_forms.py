@@ -1,4 +1,9 @@
-"""Loads the ``short`` sections of a document's schema."""
+"""Loads the ``short`` sections of a document's schema.
+
+A short form says what a clerk may leave out of a document, or write more briefly. For example, the fields
+of a list's only row may be written among the top-level fields (the "head"). ``ShortForm`` lists the
+options.
+"""
 
 from __future__ import annotations
 

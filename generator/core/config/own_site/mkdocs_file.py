@@ -54,7 +54,9 @@ _HONOURED = re.compile(
     rf"|markdown_extensions: ({'|'.join(map(re.escape, (*ALWAYS_ON, *OPTIONAL, *STYLE_OPTIONS)))})"
 )
 _WITH_PLUGIN = ("nav", "copyright", "repo_url", "repo_name", "theme.logo", "theme.palette.primary")
+# Settings that ask for what the build does anyway, and so get no warning.
 _AS_IT_IS = (("use_directory_urls", True), ("theme.font", False))
+# The YAML block at the top of a page. The group captures its title, if it has one.
 _FRONT_MATTER = re.compile(r"\A---\n(?:.*?^title: *[\"']?([^\n]*?)[\"']? *\n)?.*?^---\n", re.DOTALL | re.M)
 _HEADING = re.compile(r"^# *([^#\n].*)", re.MULTILINE)
 _HEADING_ATTRIBUTES = re.compile(r" +\{[^{}]*\} *$")

@@ -9,6 +9,7 @@ _LOADING_ELEMENT = re.compile(
 )
 # In a template, the address may be the start of an expression: src="{{ 'https://…' | url }}".
 _ADDRESS = re.compile(r"""\s(?:src|href)\s*=[\s"'{]*((?:https?:)?//[^\s"'>]+)""", re.IGNORECASE)
+# "pre" matches preload, prefetch and preconnect, but not the ordinary link "prev".
 _LOADING_LINK = re.compile(
     r"""\srel\s*=\s*["']?[\w -]*(?:stylesheet|icon|manifest|pre(?!v))""", re.IGNORECASE
 )

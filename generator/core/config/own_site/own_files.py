@@ -1,4 +1,8 @@
-"""Finds the files that mkdocs.yml names, those that they name in turn, and those of the domain."""
+"""Finds the files that mkdocs.yml names, those that they name in turn, and those of the domain.
+
+A file "of the domain" is one that others ask for by name, such as robots.txt, CNAME or a proof of
+ownership.
+"""
 
 from __future__ import annotations
 
@@ -20,6 +24,7 @@ _LINK = re.compile(
     r"""(?P<target><[^>\n]+>|"[^"\n]+"|'[^'\n]+'|(?:[^()"'\n]|\([^()\n]*\))+)""",
     re.MULTILINE,
 )
+# A link that names no file relative to the page: it has a scheme, begins with /, # or ?, or is empty.
 _ELSEWHERE = re.compile(r"[a-zA-Z][\w+.-]*:|[/#?]|$")
 
 

@@ -17,10 +17,13 @@ _SIZE_LIMIT = 100_000
 _TRIES = 400
 _LINES_BACK = 4
 _INDENT = re.compile(r"[^\S\n]*")
+# A list item whose hyphen lacks its space, or that begins with another dash or a bullet.
 _DASH = re.compile(r"(\s*)(?:-(?![-0-9\s])|[－—–−•·●▪]+\s*)(?=\S)")
+# A key with a wrong colon, as in "name：x" or "name:x". The groups are indent, key, colon and value.
 _KEY = re.compile(
     r"(\s*(?:- +)*)([^\s:：#\"'\[\]{}-][^:：\[\]{}]{0,60}?)\s*(：\s*|:[^\S ]\s*|:(?=[^\s:]))(.*)"
 )
+# Any line with a value. The groups are all that precedes the value, the key, and the value.
 _VALUE = re.compile(r"(\s*(?:- +)*(?:([^\s:#\"'\[{-][^:]{0,60}?): +)?)(\S(?:.*\S)?)\s*")
 # The lookbehind avoids retrying inside a run of blanks, which may be thousands long.
 _COMMA = re.compile(r"(?<!\s)\s*，\s*")
@@ -95,6 +98,7 @@ def _next_cause(
     return None
 
 
+# A finding's code, its facts, and the repaired line.
 _Step = tuple[str, dict[str, str], str]
 _Repair = Callable[[Sequence[str], int], Iterator[_Step]]
 

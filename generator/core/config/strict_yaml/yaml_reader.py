@@ -23,6 +23,7 @@ _DEPTH_LIMIT = 12
 _Loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 # YAML counts these as ends of lines too; an editor does not.
 _OTHER_BREAKS = re.compile("[\x85\u2028\u2029]")
+# A # before a digit, which may be meant as a number sign and not as a comment.
 _NUMBERED = re.compile("\\s*#[0-9０-９]")
 _FIGURES = re.compile("[-0-9.,:/]+")
 _DASHED = re.compile("[-－—–−•·●▪]+(?![0-9])")

@@ -15,7 +15,9 @@ from generator.core.system.text_templates import render_template
 
 # The words by which a hook is recognised as ours.
 MARKER = "# cunwu privacy hook"
+# The suffix of another program's hook that was there first. Our hook runs it before its own work.
 CHAINED = ".chained"
+# The name of the script that publishes every night.
 NIGHT = "cunwu-night"
 # The hooks of a clone, with their templates.
 CLONE_HOOKS = {

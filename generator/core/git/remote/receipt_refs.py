@@ -33,6 +33,7 @@ PUBLISH = "publish"
 GATE = "cunwu.gate"
 # In any language, git and the shell name this hook only where they could not run it.
 PUBLISHING_HOOK = "hooks/post-receive"
+# A line of ``git ls-remote``: the blob, and a name such as ab/ab12….jpg below ``RECEIPTS``.
 _RECEIPT_REF = re.compile(
     rf"^(\w+)\t{RECEIPTS}(([0-9a-f]{{2}})/\3[0-9a-f]{{62}}\.(?:{'|'.join(KINDS)}))$", re.M
 )
@@ -71,6 +72,7 @@ class Carrier:
     ) -> PushResult:
         """Push and return the result. If the remote printed nothing, the output is git's last line."""
         words = ("--quiet", "--no-verify", "--", self.remote, *refspecs)
+        # The list has the option ``PUBLISH`` if ``publishes`` is true, and is otherwise empty.
         result = push_with_options(partial(self.git, objects=objects), words, [PUBLISH] * publishes)
         lines = result.stderr.decode("utf-8", "replace").splitlines()
         remote_lines = (line for line in lines if line.startswith("remote:") or PUBLISHING_HOOK in line)

@@ -121,6 +121,7 @@ def push(
         return PushResult(has_arrived=False)
     lines = result.stdout.decode("utf-8", "replace").split("\n")
     statuses = [line.split("\t") for line in lines if "\t" in line]
+    # Each line is a flag, the refspec and a summary. The flag "!" means that the ref was not taken.
     rejected = [fields for fields in statuses if fields[0].startswith("!")]
     refused = tuple(fields[1].rpartition(":")[2] for fields in rejected)
     is_behind = any("[rejected]" in field for fields in rejected for field in fields[2:])
@@ -176,6 +177,7 @@ def read_bundle(path: Path) -> Bundle | None:
             oid, _space, name = text.lstrip("-@").partition(" ")
             if size > _HEADER_LIMIT:
                 return None
+            # "-" begins a commit that the bundle requires, and "@" begins a capability.
             if text.startswith("-"):
                 needs.append(oid)
             elif not text.startswith("@"):

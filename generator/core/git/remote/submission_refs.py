@@ -1,4 +1,7 @@
-"""Where git keeps submissions: a branch while one waits, another ref once it is done."""
+"""Where git keeps submissions: a branch while one waits, another ref once it is done.
+
+A submission is a change that a clerk has handed in at the desk, the web application, for review.
+"""
 
 WAITING = "refs/heads/"
 DONE = "refs/cunwu/"
