@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import socket
 import threading
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -132,8 +133,11 @@ def test_a_host_that_refuses_is_quoted_without_the_token(host: Host):
 
 
 def test_a_host_that_is_not_there_is_one_message():
-    with pytest.raises(CommentError, match="连不上"):
-        put_comment(MergeRequest("github", "http://127.0.0.1:9", "a/b", 1), f"{MARK}\n", TOKEN)
+    with socket.socket() as not_listening:
+        not_listening.bind(("127.0.0.1", 0))
+        api = f"http://127.0.0.1:{not_listening.getsockname()[1]}"
+        with pytest.raises(CommentError, match="连不上"):
+            put_comment(MergeRequest("github", api, "a/b", 1), f"{MARK}\n", TOKEN)
 
 
 @pytest.mark.parametrize(
@@ -169,3 +173,38 @@ def test_a_comment_that_github_would_not_take_is_cut_at_a_line(host: Host):
     (comment,) = host.comments.values()
     assert len(comment) < 65_536
     assert comment.endswith("应当是数字\n\n还有没列出的，见流水线的日志。\n")
+
+
+@pytest.fixture
+def proxied_headers(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[str]]:
+    """Send all unencrypted requests to a local proxy, and yield the headers that the proxy receives."""
+    headers = []
+
+    def record(request: BaseHTTPRequestHandler) -> None:
+        headers.append(str(request.headers))
+        request.rfile.read(int(request.headers.get("Content-Length") or 0))
+        request.wfile.write(b"HTTP/1.0 200 OK\r\n\r\n[]")
+
+    for name in ("no_proxy", "NO_PROXY", "GITHUB_SERVER_URL", "CI_SERVER_URL"):
+        monkeypatch.delenv(name, raising=False)
+    with answering(record) as proxy:
+        monkeypatch.setenv("http_proxy", proxy)
+        yield headers
+
+
+def test_the_token_is_not_sent_unencrypted_to_another_machine(proxied_headers: list[str]):
+    with pytest.raises(CommentError, match="https://"):
+        put_comment(MergeRequest("gitea", "http://git.invalid/api/v1", "a/b", 1), f"{MARK}\n", TOKEN)
+
+    assert proxied_headers == []
+
+
+@pytest.mark.parametrize("variable", ["GITHUB_SERVER_URL", "CI_SERVER_URL"])
+def test_a_pipeline_comments_on_its_own_server_without_a_certificate(
+    proxied_headers: list[str], monkeypatch: pytest.MonkeyPatch, variable: str
+):
+    monkeypatch.setenv(variable, "http://git.invalid")
+
+    put_comment(MergeRequest("gitea", "http://git.invalid/api/v1", "a/b", 1), f"{MARK}\n", TOKEN)
+
+    assert TOKEN in proxied_headers[-1]

@@ -24,6 +24,9 @@ _SECONDS = 30
 _LENGTH_LIMIT = 65_000
 _PER_PAGE = 100
 _MOST_PAGES = 50
+_LOOPBACK = ("localhost", "127.0.0.1", "::1")
+# These variables hold the address of the server that runs the pipeline. Gitea sets GitHub's variable.
+_PIPELINE_SERVERS = ("GITHUB_SERVER_URL", "CI_SERVER_URL")
 _Request = Callable[[str, str, Mapping[str, str] | None], Any]
 
 
@@ -146,6 +149,24 @@ def _is_comment(entry: object) -> bool:
     return isinstance(entry, dict) and isinstance(entry.get("id"), int)
 
 
+def _may_receive_token(address: str) -> bool:
+    """Return whether ``address`` is encrypted, on this machine, or on the server that runs the pipeline.
+
+    A server on an intranet may have no certificate. Its pipeline has already sent it tokens over HTTP in
+    order to clone, so refusing to comment there would protect nothing.
+    """
+    url = urllib.parse.urlsplit(address)
+    if url.scheme != "http":
+        return url.scheme == "https"
+    if url.hostname in _LOOPBACK:
+        return True
+    for variable in _PIPELINE_SERVERS:
+        server = urllib.parse.urlsplit(os.environ.get(variable, ""))
+        if (server.scheme, server.netloc) == (url.scheme, url.netloc):
+            return True
+    return False
+
+
 def _api_client(host: str, token: str) -> _Request:
     headers = {"Content-Type": "application/json", "Accept": "application/json", "User-Agent": "cunwu"}
     if host == "gitlab":
@@ -155,9 +176,10 @@ def _api_client(host: str, token: str) -> _Request:
 
     def request(method: str, address: str, body: Mapping[str, str] | None) -> Any:
         content = None if body is None else json.dumps(body).encode()
-        if not address.startswith(("http://", "https://")):
-            raise CommentError(_("The API address must begin with https://"))
         try:
+            if not _may_receive_token(address):
+                raise CommentError(_("The API address must begin with https://"))
+            # Follow no redirect, which would pass the token on to another host.
             answer = http_request(address, content, headers, method=method, seconds=_SECONDS, follows=False)
             return json.loads(answer.content or b"null")
         except urllib.error.HTTPError as error:
