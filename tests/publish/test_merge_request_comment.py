@@ -38,6 +38,19 @@ class Host:
     comments: dict[int, str] = field(default_factory=dict)
     asked: list[str] = field(default_factory=list)
     status: int = 200
+    # The token's account, which wrote every comment that is not in ``other_authors``.
+    account: str = "county-robot"
+    other_authors: dict[int, str] = field(default_factory=dict)
+    reveals_account: bool = True
+
+    def user(self, name: str) -> dict[str, str]:
+        """Return an account as the host describes it."""
+        return {"username" if self.kind == "gitlab" else "login": name}
+
+    def entry(self, key: int) -> dict[str, object]:
+        """Return a comment as the host lists it."""
+        author = self.user(self.other_authors.get(key, self.account))
+        return {"id": key, "body": self.comments[key], "author" if self.kind == "gitlab" else "user": author}
 
     def thread(self) -> MergeRequest:
         """Return the merge request of the tests."""
@@ -53,9 +66,11 @@ class Host:
             return self.status, {}
         self.asked.append(f"{method} {path}")
         place, _mark, query = path.partition("?")
+        if method == "GET" and place == "/user":
+            return (200, self.user(self.account)) if self.reveals_account else (403, {})
         if method == "GET" and place == listed:
             page = int(query.rpartition("page=")[2])
-            entries = [{"id": key, "body": text} for key, text in sorted(self.comments.items())]
+            entries = [self.entry(key) for key in sorted(self.comments)]
             return 200, entries if self.kind == "gitea" else entries[(page - 1) * 100 : page * 100]
         text = json.loads(body)["body"]
         if method == "POST" and place == listed:
@@ -122,6 +137,24 @@ def test_a_person_who_quotes_the_report_keeps_their_own_comment(host: Host):
     put_comment(host.thread(), f"{MARK}\n没有问题\n", TOKEN)
 
     assert len(host.comments) == 2
+
+
+@pytest.mark.parametrize(
+    ("account", "reveals_account"),
+    [("county-robot", True), ("github-actions[bot]", False), ("gitea-actions", False)],
+)
+def test_a_person_who_pastes_the_report_keeps_their_own_comment(
+    host: Host, account: str, reveals_account: bool
+):
+    host.account = account
+    host.reveals_account = reveals_account
+    pasted = f"{MARK}\n错误 3 处\n这里是不是看错了？"
+    host.comments = {1: pasted, 2: f"{MARK}\n旧的\n"}
+    host.other_authors[1] = "clerk"
+
+    put_comment(host.thread(), f"{MARK}\n新的\n", TOKEN)
+
+    assert host.comments == {1: pasted, 2: f"{MARK}\n新的\n"}
 
 
 def test_a_host_that_refuses_is_quoted_without_the_token(host: Host):

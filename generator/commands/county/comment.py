@@ -6,7 +6,7 @@ import json
 import os
 import urllib.error
 import urllib.parse
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -27,6 +27,8 @@ _MOST_PAGES = 50
 _LOOPBACK = ("localhost", "127.0.0.1", "::1")
 # These variables hold the address of the server that runs the pipeline. Gitea sets GitHub's variable.
 _PIPELINE_SERVERS = ("GITHUB_SERVER_URL", "CI_SERVER_URL")
+# The authors of comments that are posted with a job's own token, which may not ask for its account's name.
+_JOB_ACCOUNTS = ("github-actions[bot]", "gitea-actions")
 _Request = Callable[[str, str, Mapping[str, str] | None], Any]
 
 
@@ -127,7 +129,37 @@ def put_comment(merge_request: MergeRequest, text: str, token: str) -> bool:
 
 
 def _earlier_comment(merge_request: MergeRequest, marker: str, request: _Request) -> int | None:
-    """Return the id of the comment that starts with the marker; one that quotes it later does not count."""
+    """Return the id of our own comment that starts with the marker, or None.
+
+    A person who pastes the report into a comment pastes the marker too, so the author must match as well.
+    """
+    for entry in _all_comments(merge_request, request):
+        if not str(entry.get("body", "")).startswith(marker):
+            continue
+        author = _account_name(entry.get("author" if merge_request.host == "gitlab" else "user"))
+        if author in _our_accounts(merge_request, request):
+            return int(entry["id"])
+    return None
+
+
+def _our_accounts(merge_request: MergeRequest, request: _Request) -> tuple[str, ...]:
+    """Return the account names under which the token's comments may appear."""
+    try:
+        name = _account_name(request("GET", f"{merge_request.api.rstrip('/')}/user", None))
+    except CommentError:
+        return _JOB_ACCOUNTS
+    return (name,) if name else _JOB_ACCOUNTS
+
+
+def _account_name(account: object) -> str:
+    """Return the name in an API's description of an account, or "". GitLab's key is "username"."""
+    if not isinstance(account, dict):
+        return ""
+    return str(account.get("login") or account.get("username") or "")
+
+
+def _all_comments(merge_request: MergeRequest, request: _Request) -> Iterator[dict[str, Any]]:
+    """Yield the comments on the merge request, fetching a page at a time."""
     for page in range(1, _MOST_PAGES + 1):
         comments = request(
             "GET", f"{merge_request.comments}?per_page={_PER_PAGE}&limit={_PER_PAGE}&page={page}", None
@@ -136,13 +168,10 @@ def _earlier_comment(merge_request: MergeRequest, marker: str, request: _Request
             raise CommentError(
                 _("The response from {host} could not be parsed").format(host=merge_request.host)
             )
-        for entry in comments:
-            if str(entry.get("body", "")).startswith(marker):
-                return int(entry["id"])
+        yield from comments
         # Gitea ignores paging and returns all comments every time.
         if len(comments) < _PER_PAGE or merge_request.host == "gitea":
-            return None
-    return None
+            return
 
 
 def _is_comment(entry: object) -> bool:
