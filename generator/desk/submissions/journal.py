@@ -211,10 +211,25 @@ def _follow(repository: Repository, before: _Refs, now: _Refs) -> None:
     for name, old_content, new_content in zip(names, contents[::2], contents[1::2], strict=True):
         path = repository.repo_root / name
         on_disk = _unix(path.read_bytes() if path.is_file() else None)
-        # A file that git was writing when it was stopped holds only the beginning of its new content.
-        if on_disk == _unix(old_content) or _unix(new_content).startswith(on_disk):
+        if on_disk == _unix(old_content) or _is_half_written(on_disk, _unix(new_content)):
             unedited.append(name)
     repository.follow(unedited, old)
+
+
+def _is_half_written(on_disk: bytes, new_content: bytes) -> bool:
+    """Return whether a file looks as if git was stopped while it wrote ``new_content``.
+
+    Git deletes the old file, creates an empty one and then fills it, so it may leave a file that is missing,
+    empty or cut off at any byte. A file that ends with a whole line is more likely to have had its last rows
+    removed by hand. Keeping such a file loses nothing, because ``new_content`` is committed.
+    """
+    if not on_disk:
+        return True
+    if not new_content.startswith(on_disk):
+        return False
+    unwritten = new_content.removeprefix(on_disk)
+    ends_with_whole_line = on_disk.endswith(b"\n") or unwritten.startswith(b"\n")
+    return not unwritten or not ends_with_whole_line
 
 
 def _unix(content: bytes | None) -> bytes:

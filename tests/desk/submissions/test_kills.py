@@ -162,3 +162,19 @@ def test_one_pc_keeps_what_somebody_has_edited_since_the_kill(tmp_path: Path):
     SubmissionService(county.root, county.home).workspace.recover()
 
     assert (county.read(FINANCE), county.read(MICRO)) == ("手改的\n".encode(), micro.content)
+
+
+@pytest.mark.parametrize("is_cut_by_hand", [True, False])
+def test_recovery_tells_rows_removed_by_hand_from_a_half_written_file(tmp_path: Path, is_cut_by_hand: bool):
+    county = new_county(tmp_path)
+    table = county.table()
+    reviewer = county.enrol()
+    handed = county.hand_in(table)
+    kill_at_move(county.repo, "committed")
+    killed(lambda: county.sign_off(handed.name, reviewer))
+    first_rows = b"".join(table.content.splitlines(keepends=True)[:2])
+    (county.root / FINANCE).write_bytes(first_rows if is_cut_by_hand else first_rows[:-5])
+
+    SubmissionService(county.root, county.home).workspace.recover()
+
+    assert county.read(FINANCE) == (first_rows if is_cut_by_hand else table.content)
