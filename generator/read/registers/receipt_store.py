@@ -190,7 +190,10 @@ def picture_size(content: bytes) -> tuple[int, int]:
         if marker in _FRAME_MARKERS:
             height, width = content[position + 5 : position + 7], content[position + 7 : position + 9]
             return int.from_bytes(width, "big"), int.from_bytes(height, "big")
-        if marker in _MARKERS_WITHOUT_LENGTH:
+        if marker == 0xFF:
+            # Any number of 0xFF fill bytes may come before a marker.
+            position += 1
+        elif marker in _MARKERS_WITHOUT_LENGTH:
             position += 2
         else:
             position += 2 + int.from_bytes(content[position + 2 : position + 4], "big")

@@ -11,7 +11,13 @@ from PIL import Image
 
 from generator.core.values.receipt import Stored, stored_name
 from generator.privacy.redact.clean_image import clean_image
-from generator.read.registers.receipt_store import ReceiptFolder, look_up, picture_size, receipt_stat
+from generator.read.registers.receipt_store import (
+    ReceiptFolder,
+    look_up,
+    picture_size,
+    receipt_stat,
+    stored_of,
+)
 from tests.support.receipts import paper, photograph, picture, saved
 
 PICTURE = clean_image(photograph(320, 240))
@@ -97,3 +103,12 @@ def test_the_size_of_a_picture_agrees_with_pillow(size: tuple[int, int], progres
 )
 def test_an_incomplete_picture_has_no_size(content: bytes):
     assert picture_size(content) == (0, 0)
+
+
+def test_fill_bytes_before_a_marker_do_not_make_a_receipt_count_as_changed():
+    content = PICTURE[:2] + b"\xff\xff\xff" + PICTURE[2:]
+    digest = hashlib.sha256(content).hexdigest()
+    with Image.open(io.BytesIO(content)) as image:
+        assert image.size == (320, 240)
+
+    assert stored_of(digest, "jpg", content) == Stored(digest, "jpg", len(content), 320, 240)
