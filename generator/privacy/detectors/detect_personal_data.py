@@ -14,7 +14,6 @@ from itertools import accumulate, pairwise
 from generator.core.config.catalogue.forbidden_columns import is_person_heading
 from generator.privacy.detectors.bank_cards import claim_account, claim_card
 from generator.privacy.detectors.check_digits import (
-    is_citizen_id,
     is_domestic_card,
     is_mobile,
     is_old_citizen_id,
@@ -23,7 +22,7 @@ from generator.privacy.detectors.contact_details import office_key
 from generator.privacy.detectors.digit_runs import CELL, FAR, WIDE
 from generator.privacy.detectors.false_positives import is_part_of_date_or_amount, without_codes
 from generator.privacy.detectors.id_documents import paper_hits, plate_hits
-from generator.privacy.detectors.identity_numbers import Numbers, claim_identity
+from generator.privacy.detectors.identity_numbers import Numbers, claim_identity, identity_kind
 from generator.privacy.detectors.masked_values import MaskStyles, mask_hits
 from generator.privacy.detectors.masking import possible_hits
 from generator.privacy.detectors.named_facts import Cells
@@ -225,12 +224,11 @@ def _split_at(numbers: Numbers, position: int) -> tuple[str, int] | None:
         group_lengths = numbers.joined.shape(position, length)
         if (
             length == 18
-            and digits[:17].isdigit()
             and max(group_lengths) >= 6
             and len(group_lengths) <= 5
-            and is_citizen_id(digits)
+            and (kind := identity_kind(digits))
         ):
-            return "citizen-id", length
+            return kind, length
         if (
             length == 11
             and group_lengths in _MOBILE_GROUPINGS

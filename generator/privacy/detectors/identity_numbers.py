@@ -123,7 +123,7 @@ def _labels(joined: JoinedDigits) -> list[NumberLabel]:
 def claim_identity(numbers: Numbers, position: int) -> bool:
     """Claim a citizen's or a foreigner's identity number that begins at ``position``."""
     digits = numbers.digits_at(position, 18)
-    kind = _kind(digits)
+    kind = identity_kind(digits)
     if kind and not _is_credit_code(numbers, position, digits):
         gap = numbers.gap(position, 18)
         if gap < WIDE or (gap == WIDE and _is_one_number(numbers, position)):
@@ -155,7 +155,8 @@ def _claim_inside(numbers: Numbers, position: int, length: int) -> bool:
     return False
 
 
-def _kind(digits: str) -> str:
+def identity_kind(digits: str) -> str:
+    """Return "citizen-id" or "residence-permit" for a valid number of 18 characters, and otherwise ""."""
     if len(digits) < 18 or not digits[:17].isdigit():
         return ""
     if is_citizen_id(digits):

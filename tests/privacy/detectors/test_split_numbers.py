@@ -88,3 +88,10 @@ def test_the_last_figures_of_an_identity_number_are_found_in_their_own_column(he
 
 def test_a_plate_with_only_two_figures_is_one():
     assert [hit.kind for hit in detect("渝" + "AB1" + "C2D")] == ["plate"]
+
+
+@pytest.mark.parametrize("kind", ["permit", "foreigner"])
+def test_a_residence_permit_cut_over_cells_is_found_in_all_of_them(kind: str):
+    hits = detect_row([("备注", piece) for piece in cut(kind, (6, 8, 4))])
+
+    assert [(index, hit.kind) for index, hit in hits] == [(index, "residence-permit") for index in range(3)]
