@@ -24,6 +24,7 @@ _PARTY = "对方|对手|对手方|交易对方|交易对手|交易对手方|收�
 _OTHER = f"{_PARTY}|收付款人|收付款方|收/付款人|收/付款方"
 _FLAG = "借贷|借/贷|收支|收/支|收付|收/付|收入/支出 |标志|标识|标记|方向|类型|状态"
 # Name, role and headings. A heading takes one of the choices between bars from each group, in this order.
+# Spaces separate the groups, and an empty choice makes a group optional: "|交易 金额" is 金额 or 交易金额.
 # If a statement has two columns with one role, the one that is listed first here is used.
 _COLUMNS = (
     ("记账日期", "date", "记账|入账|账务|会计 日|日期"),

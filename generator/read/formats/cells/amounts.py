@@ -20,6 +20,7 @@ _AMOUNT = lazy_regex(
 )
 _PLAIN = lazy_regex(r"-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?")
 _UNITS = {"": 1, "百": 100, "千": 1_000, "万": 10_000, "十万": 100_000, "百万": 1_000_000, "亿": 10**8}
+# Digits with a space between them may be two numbers, and are not read as one.
 _SPACED = lazy_regex(r"[0-9]\s+[0-9]")
 EXPONENT = lazy_regex(r"[0-9](?:\.[0-9]+)?[Ee]\+?[0-9]+")
 _WHOLE_EXPONENT = lazy_regex(r"[-+]?[0-9](?:\.[0-9]+)?[Ee][-+]?[0-9]{1,2}")

@@ -23,6 +23,7 @@ _ROMAN = [
     for tens in ("", "X", "XX")
     for ones in ["", "I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX"]
 ]
+# The ten heavenly stems, which number a list as A, B and C do.
 _STEMS = "甲乙丙丁戊己庚辛壬癸"
 # A label is a numeral with the signs around it. All signs are optional, so a match alone proves nothing.
 LABEL = lazy_regex(
@@ -83,6 +84,7 @@ def read_label(text: str) -> Label | None:
     is_set_apart = is_enclosed or bool(mark) or not rest[:1].strip()
     if is_english or (word and match["unit"]):
         return Label(NAMED, number, written.removesuffix(mark).strip(), rest.strip(), True, is_set_apart)
+    # A style is written like the first label of such a list, without its mark: "1", "(一)" or "1.1".
     style = "(" * bool(match["open"]) + word + script + ".1" * len(levels) + ")" * bool(match["close"])
     has_signs = is_enclosed or mark in ("、", ".", "．")
     is_clear = has_signs and value < 1000 and not levels and script not in ("A", "a", "I", "甲")
@@ -137,6 +139,7 @@ def is_article(text: str) -> bool:
 @lru_cache(maxsize=1_024)
 def usual_label(number: int) -> str:
     """Return 第十二条 for 12."""
+    # Kind "1" is plain numerals. They give 一十二 for 12, which an article writes as 十二.
     numeral = chinese_number(Decimal(number), "1").replace("〇", "零")
     return f"第{numeral[1:] if numeral.startswith('一十') else numeral}条"
 

@@ -1,4 +1,7 @@
-"""Reads a village's own name for an owner or an account, from a cell, a title or the name of a file."""
+"""Reads a village's own name for an owner or an account, from a cell, a title or the name of a file.
+
+A *book* is one account of one owner (the role ``entity``), with its own running balance.
+"""
 
 from __future__ import annotations
 

@@ -44,6 +44,7 @@ _TRUNCATED_NUMBER = lazy_regex(r"[0-9]{15}0+")
 _MIN_TRUNCATED_LENGTH = 16
 _TOTALS = ("合计", "小计", "总计", "其中")
 _DATE_HEADING = lazy_regex("日|期|时间|年月|起止")
+# A spreadsheet's serial number of a date, such as 46300.
 _SERIAL = lazy_regex(r"[2-7][0-9]{4}")
 _DAY_LIKE = lazy_regex(r"[12][0-9]{3}-[01][0-9]")
 _DIGITS = lazy_regex(r"[0-9][0-9.,]*")
@@ -51,6 +52,7 @@ _SPACE_BETWEEN_HAN = lazy_regex(r"(?<=[\u3400-\u9fff\uf900-\ufaff])\s+(?=[\u3400
 _YEAR = lazy_regex(r"[12][0-9]{3}年")
 # A spreadsheet that takes 2024.10 for a number shows 2024.1.
 _JANUARY_OR_OCTOBER = lazy_regex(r"[12][0-9]{3}\.1")
+# A number such as 3.200 or 3,200, whose mark may separate either thousands or decimals.
 THOUSAND_OR_FRACTION = lazy_regex(r"[^0-9]*[1-9][0-9]{0,2}[.,][0-9]{3}[^0-9万]*")
 _DECIMAL_COMMA = lazy_regex(r"-?(?:[0-9]+|[0-9]{1,3}(?:\.[0-9]{3})+),[0-9]{1,2}")
 # An integer column whose minimum is at least this holds years.

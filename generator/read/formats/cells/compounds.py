@@ -1,4 +1,8 @@
-"""Reads a heading or key as a field's name among words that add nothing to it: 合计得票, Amount paid."""
+"""Reads a heading or key as a field's name among words that add nothing to it: 合计得票, Amount paid.
+
+Those words are a field's *fillers*, and what remains without them is a *core*: "Amount paid" has the core
+"amount" if "paid" is a filler.
+"""
 
 from __future__ import annotations
 

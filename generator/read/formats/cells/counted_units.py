@@ -14,6 +14,7 @@ _COUNTING_WORDS = {_AREA: "亩", "人口": "人", "人口数": "人", "年限": 
 }
 _ALTERNATIVES = lazy_regex("[或/、,和及]")
 _RATE_UNITS = "平方米|平米|m2|公顷|公斤|小时|工日|[亩人户台间个件套辆头株吨份次年季月日天股只箱袋]"
+# What a rate is per: 元/亩, 每人 and 户均 (each household), or "per month".
 _PER = lazy_regex(
     rf"(?:[/每]|(?<=/.)[·.*•、,或]?)(?:个(?=[人月]))?({_RATE_UNITS})|([人户亩月])均"
     r"|(?i:(?:per|/)(mu|person|household|month|year))"

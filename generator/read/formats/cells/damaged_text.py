@@ -25,6 +25,7 @@ _FORMULA = "[=+@\t\r＝＋＠]|[-－][^\n]*[(|!]"
 CELL_LIMIT = 5_000
 FORMULA = lazy_regex(_FORMULA)
 FORMULA_IN_LINES = lazy_regex(rf"\n(?:{_FORMULA})")
+# A leading minus, unless the text is only dashes or a negative number.
 _COMPUTED = lazy_regex(r"[-－](?![-－]*\Z|[0-9]+(\.[0-9]+)?\Z)")
 # Blank characters that have a width; Unicode counts them as printable.
 BLANKS = "\u034f\u115f\u1160\u2800\u3164\uffa0"

@@ -1,4 +1,9 @@
-"""Finds personal names in running text by scoring their characters and their context."""
+"""Finds personal names in running text by scoring their characters and their context.
+
+Each candidate gets a *weight* from its surname, its given name and the words on either side, and needs
+``_MIN_WEIGHT``. A *cue* is a word that often precedes a name, such as 村民 (villager). ``starts`` and
+``ends`` are the offsets at which sensitive keywords begin and end.
+"""
 
 from __future__ import annotations
 
@@ -64,6 +69,7 @@ _BEFORE = lazy_regex(
     "代[发领缴]|补发|转交|月份?|[0-9一二三四五六七八九十][组社队]|[户付给为对将帮送转支发收因和与及的村]"
     "|主任|书记|组长|会计)$"
 )
+# Words that follow only a person's name, such as 同志 (comrade); then other words that often follow a name.
 _PERSON_AFTER = lazy_regex(
     "患(?![者儿病难])|因[病患残]|系(?![统列数])|身患|确诊|同志|先生|女士|夫妇|之[子女妻夫父母]|未满|现年|,[男女],"
 )
@@ -73,12 +79,14 @@ _AFTER = lazy_regex(
     "确诊|突发|长期|今年|现年|就读|[上读][小初高中幼学]|未满|[男女][,0-9]|去世|[丧安]葬|慰问|补[助贴]|"
     "生活|医[疗药]|护理|治[疗病]|救助|资助|助学|给予|[两二三四五六七八九][户人]|.{1,3}[病癌瘤症炎]"
 )
+# After a candidate, these words make it the name of a place or a business.
 _PLACE = lazy_regex(
     "[村镇乡县市区省州组湾坝沟坪岭坡庄屯寨洼路街巷桥店厂站]|社区|公司|集团|商[会店行场]|超市|药[房店]|"
     "学堂|.?基金会|基[金地]|养殖|种植|[苗种]木|合作社|院子|祠堂|水库|家园"
 )
 # These follow the name of a place, and that of a person who goes there.
 _INSTITUTION = lazy_regex("医院|[小中大]学(?![生0-9一二三四五六])|学校|幼儿园|计划|工程|银行|保险|敬老院")
+# After a surname, these words name a place, as in 李家湾.
 _CLAN_PLACE = lazy_regex("家[村镇乡庄屯寨湾坝沟坪岭坡洼院祠河山桥塘冲堡营店台嘴垭岗]")
 _LISTED_BEFORE = lazy_regex(r"\w{2,3}、$")
 _LISTED_AFTER = lazy_regex(r"、\w{2,3}")
@@ -169,6 +177,7 @@ def _evidence(text: str, span: Span, starts: Container[int], ends: Container[int
     is_seldom_surname = surname not in _CLEAR_SURNAMES and surname not in _AMBIGUOUS_SURNAMES
     # In 补助金和……, 金 ends the word before it.
     is_ending = surname == "金" and text[start + 1] in _JOINING_CHARS and _is_han(before)
+    # The offsets that can be reached by reading the candidate as ordinary words instead.
     word_ends = {start, start + (is_ending or is_common_word(before + surname))}
     for index in range(start, end):
         # 林家 is a family, and 林家和 a name.
@@ -272,6 +281,7 @@ def _name_weight(surname: str, given_name: str) -> int | None:
     if given_name == "家" or _GOODS.fullmatch(surname + given_name):
         return None
     known = sum(char in _GIVEN_NAME_CHARS or _is_rare(char) for char in given_name)
+    # The weight depends on how many of the given name's characters are usual in names.
     weight += (-1, 1)[known] if len(given_name) == 1 else (-2, 0, 3)[known]
     if is_common_word(surname[-1] + given_name[0]):
         if len(given_name) == 1:

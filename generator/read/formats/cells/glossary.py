@@ -26,6 +26,7 @@ _CIRCUMSTANCE = lazy_regex(
     r"|q[1-4]|as|at|of|on|for|from|to|the|this|next|month(?:ly)?|quarter(?:ly)?|period|cash|bank|account)\b"
     r"|'s\b|[(),:–—]| - "
 )
+# A heading and its possible unit, as in "Area (ha)", "Amount in yuan" or "amount_yuan".
 _LAST_WORD = lazy_regex(r"(.+?)(?:\s*[(\[（](.+)[)\]）]|(?:[ _]in)?[ _/]([A-Za-z]+))")
 
 
@@ -99,6 +100,7 @@ class Glossary:
         return self._words.get(folded(text), text)
 
     def _may_know(self, text: str) -> bool:
+        # Only a text with letters that have a case can be English.
         return bool(self._words) and len(text) <= _LONGEST and text.lower() != text.upper()
 
 

@@ -26,6 +26,7 @@ from generator.read.formats.cells.normalise_label import (
 )
 
 SERIAL = ("序号", "编号", "序", "顺序号", "NO.", "No.", "NO", "No", "行次")
+# The other party, the handler and the approver of a payment.
 PARTY_COLUMNS = ("对方", "经办人", "审批人")
 VILLAGE = ("村", "村名", "行政村", "所属村", "村(社区)", "村社区", "村(居)", "村别", "村(社区)名称")
 _FIGURE_CHARACTERS = "0123456789.-"
@@ -77,6 +78,7 @@ _LEDGER = {
     ),
 }
 _BILINGUAL = lazy_regex(r"([\u4e00-\u9fff]+)[\s/]*([A-Za-z]+)")
+# A running number with a prefix of letters, a year or both, such as K01 or 2026-01.
 _CODE = lazy_regex(r"(?=[A-Z]|[0-9]{4}-)([A-Z]{1,2}-?)?([12][0-9]{3}-)?([0-9]{2,4})")
 _TOTALS = ("合计", "小计", "总计", "共计", "总额", "总数")
 _DEBIT = lazy_regex("[借贷]方?(?:金额|发生额)?(?:/?元)?")
@@ -99,6 +101,7 @@ _SIDE_HEADINGS = (
     "借/贷",
     "收支标志",
 )
+# Matches the text of a schema's pattern such as [0-9]{3}, and captures the least number of digits.
 _DIGIT_COUNT_PATTERN = lazy_regex(r"\[0-9\]\{([0-9]+)(?:,[0-9]+)?\}")
 
 

@@ -21,7 +21,8 @@ _YEAR = r"(?<!\d)((?:19|20)\d\d)"
 _PART = r"(\d\d?)(?!\d|组(?!织))"
 _GAP = "[-—–._, ]+"
 _FIRST = rf"(?<!\d)(?<!\d[-—–._ ]){_PART}"
-# These replacements are applied in order, each to the result of the one before.
+# These replacements are applied in order, each to the result of the one before. For example, q3 becomes
+# 第3季度 (third quarter), and 2026-10 becomes 2026年10月.
 _SPELLINGS = (
     (rf"(?<![a-z\d])([1-4])(?:{_GAP})?([qh])(?![a-z])", r" \2\1 "),
     (rf"(?<![a-z])q(?:{_GAP})?(\d)(?!\d)", r"第\1季度"),

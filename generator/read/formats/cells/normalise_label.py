@@ -15,6 +15,7 @@ from generator.read.formats.cells.damaged_text import without_unseen
 
 _SPACES = re.compile(r"\s+")
 _SPACE_IN_CHINESE = lazy_regex(r"(?<=[\u4e00-\u9fff]) | (?=[\u4e00-\u9fff])")
+# The signs that join English words, as in voucher_no.
 _JOINER = re.compile("(?<=[a-z])[_.-]+")
 _BRACKET = re.compile(r"\(([^()]*)\)")
 _ROUND = str.maketrans("[]【】〔〕〈〉<>", "()()()()()")

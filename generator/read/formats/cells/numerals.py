@@ -6,6 +6,7 @@ from decimal import Decimal
 
 from generator.core.system.lazy_regex import lazy_regex
 
+# Kind "1" is plain and kind "2" is as on cheques, as in a spreadsheet's formats DBNum1 and DBNum2.
 _DIGITS = {"1": "〇一二三四五六七八九", "2": "零壹贰叁肆伍陆柒捌玖"}
 _UNITS = {"1": ("", "十", "百", "千"), "2": ("", "拾", "佰", "仟")}
 _SECTIONS = ("", "万", "亿", "万亿")

@@ -8,6 +8,7 @@ from generator.read.formats.cells.normalise_label import folded, plain_heading, 
 # A heading names the other party (0), the handler (1), the approver (2), or the other party of only one side.
 PAYEE = 3
 PAYER = 4
+# For each of these five parties, its position among the other party, the handler and the approver.
 PLACES = (0, 1, 2, 0, 0)
 # Beside a column of votes, this heading means a political party, and not a party to a payment.
 POLITICAL_PARTY = "party"
@@ -15,6 +16,7 @@ POLITICAL_PARTY = "party"
 ANY_NAME = "name"
 _SIGNED = "(?:姓名|名称|全称|签字|签名|签章|审签|name)?"
 _WHO = "(?:人|单位|方|户名)(?:[或/、及]?(?:单位|个人|人))?"
+# A heading for both payees and payers, such as 收付款人.
 _BOTH_SIDES = lazy_regex(
     f"(?=.*[收领])(?=.*[付交缴])[收领付交缴](?:款(?:人|单位|方)?)?或?[收领付交缴]款{_WHO}{_SIGNED}"
 )

@@ -45,6 +45,7 @@ _LONGEST_LABEL = 20
 _USUAL_OPENING = "上月结转"
 _USUAL_CLOSING = "本月结余"
 _BY_USUAL_LABEL = {_USUAL_OPENING: Role.OPENING, _USUAL_CLOSING: Role.CLOSING}
+# Verbs that begin an entry, such as 收 (received) and 付 (paid). Nouns such as 收入 (income) are excluded.
 _INCOME_VERB = lazy_regex(r"收(?![入支款付购])|存入")
 _EXPENSE_VERB = lazy_regex(r"付(?!款|出)|支付|购|买|报销|发放|缴纳")
 _VERB = lazy_regex(
@@ -79,6 +80,7 @@ _BALANCE_WORDS = lazy_regex(
 _PERIOD_WORDS = {"month": "月", "quarter": "季", "year": "年"}
 _LATER = lazy_regex(r"本|末|底|下|当|现有|截")
 _MONTH = lazy_regex(r"([0-9]{1,2})月")
+# A cumulative sum, such as 本年累计 (year to date) or 1-9月累计.
 _YEAR_TO_DATE = lazy_regex(
     r"(?:年|季|历).{0,4}累计|年初[至到]|年累|^本?年计|月累计.*年|[0-9][-—~至][0-9]+月累计"
 )

@@ -18,8 +18,10 @@ from generator.read.formats.cells.normalise_label import normalise_label, readab
 from generator.read.formats.cells.row_words import names_a_scheme
 from generator.read.formats.cells.title_dates import TIME_WORDS, without_times
 
+# The words with which a subsidy's name ends, such as 补贴 (subsidy) and 救助 (relief).
 PAYMENT = "补贴|津贴|补助|补偿|救助|奖补|直补|奖励|(?<![资现])金(?!额)"
 OF_A_LIST = "(?=发放|名单|花?名册|清册|公示)"
+# The words that may precede a subsidy's name, such as 关于 (concerning) and 发放 (payment of).
 _START = r"(?:[村居]?民?委员?会|关于|发放|领取|享受)*+"
 PAID = lazy_regex(rf"{_START}((?:[^\W_](?:[^\W_]|[、“”]|\(\w+\))*)?(?:{PAYMENT}))")
 LISTED = lazy_regex(rf"{_START}([^\W_]+?){OF_A_LIST}")

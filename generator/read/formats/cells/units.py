@@ -59,6 +59,8 @@ _AMOUNT = lazy_regex(
     r"[0-9零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟][0-9,.零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]*"
     r"[多余]?(?:[万亿]元?|[元圆块角])|[¥￥][0-9,.]+|[0-9]+\.[0-9]{2}(?![0-9.])"
 )
+# A rate such as 每亩300元 or 300元/亩. The groups are the unit before the figure, the figure, and the unit
+# after it.
 _RATE = lazy_regex(
     r"(?:每(\D+?)(?:补[贴助]?)?)?([0-9.,]+(?:万?元)?)(?i:yuan|cny|rmb)?(?:(?:[/每]|per)(\D+2?))?"
 )

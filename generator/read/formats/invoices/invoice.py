@@ -38,6 +38,7 @@ class Invoice(NamedTuple):
     buyer: str = ""
     seller: str = ""
     doubts: tuple[str, ...] = ()
+    # A red-letter invoice (红字发票), which reverses an earlier one.
     is_red: bool = False
 
     @property

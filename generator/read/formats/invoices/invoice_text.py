@@ -123,6 +123,7 @@ def _printed(page: str) -> Sequence[Invoice]:
         match = re.search(pattern, packed, re.MULTILINE)
         return match[1] if match else ""
 
+    # The labels mean invoice number, invoice code and, below, date of issue (开票日期).
     serial = after(r"发票号码:?([0-9]{20}|[0-9]{8})(?![0-9])")
     code = after(r"发票代码:?([0-9]{12}|[0-9]{10})")
     if len(serial) == 20:
@@ -140,6 +141,7 @@ def _printed(page: str) -> Sequence[Invoice]:
     is_seller_first = after("(购买方|销售方)(?:信息)?\n?名称") == "销售方"
     if _SELLER_ON_LEFT.search(page) or (is_seller_first and "购买方" in packed.partition("销售方")[2]):
         buyer, seller = seller, buyer
+    # 价税合计 is the total with tax, which 小写 gives in digits and 大写 in words. 合计 is the net amount.
     total = amount_in(after(rf"小写\)?:?¥?{_SUM}") or after(rf"价税合计[^0-9\n-]*{_SUM}"))
     net = amount_in(after(rf"^合计¥{_SUM}"))
     printed = Invoice(
