@@ -1,4 +1,8 @@
-"""Holds back a batch that would count a payment twice, or that contradicts what was paid."""
+"""Holds back a batch that would count a payment twice, or that contradicts what was paid.
+
+A *scheme* is a payment programme, such as a grain subsidy, and a *batch* is one round of its payments. A
+*recovery* is a batch of money that was taken back.
+"""
 
 from __future__ import annotations
 
@@ -178,6 +182,7 @@ def _may_be_renamed(batch: Batch, other: Batch, *, is_stored: bool) -> bool:
     # A corrected list may have gained or lost some rows. Of an expired list only the total can be compared.
     if other.resource.private_list.is_forgotten:
         return other.rows == batch.rows
+    # The new list has more than half as many rows as the other.
     return 2 * batch.rows > other.rows
 
 

@@ -74,6 +74,8 @@ class ImportedTable:
     def is_proved(self) -> bool:
         """Return whether the table is 已核对: its amounts reconcile, and no error blocks it."""
         errors = (finding.finding.code for finding in self.findings if finding.finding.is_error)
+        # A missing commitment ("seal-") and a difference from the stored file say nothing about the
+        # amounts.
         is_doubted = any(not code.startswith(("seal-", "sheet-differs")) for code in errors)
         return self.state != ImportState.HELD and not is_doubted and self.verdict.is_proved
 
@@ -87,6 +89,7 @@ class ImportedTable:
     def receipt_changes(self) -> list[CellChange]:
         """Return the changed cells if a table differs from the stored one in nothing but its receipts."""
         difference, schema = self.target.difference, self.draft.item.schema
+        # The second test is true if anything differs besides the changed rows.
         if self.state != ImportState.REPLACED or replace(difference, changed=()):
             return []
         cells = [cell for row in difference.changed_cells for cell in row]
@@ -190,7 +193,10 @@ class ImportReport:
         return [(file, finding) for file, finding in self._findings() if not finding.is_read_back]
 
     def read_back(self) -> list[tuple[str, CellFinding]]:
-        """Return the notices of what was filled in or left out automatically, each with its file."""
+        """Return the notices of what was filled in or left out automatically, each with its file.
+
+        An example is a value that the import inferred because the sheet has no column for it.
+        """
         return [(file, finding) for file, finding in self._findings() if finding.is_read_back]
 
     def in_own_cells(self, findings: Iterable[tuple[str, CellFinding]]) -> list[tuple[str, CellFinding]]:

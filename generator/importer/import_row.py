@@ -153,6 +153,7 @@ def import_row(
     )
     edit_files(report, config.settings.language, are_own_files=True)
     follow_corrections(report, read_package, config, as_of, replaces=True)
+    # Lines count from 1, and the first is the header.
     table.findings = list(_of_row(table.findings, index + 2))
     if meanwhile:
         table.state = ImportState.HELD
@@ -275,6 +276,7 @@ def _with_row(
     return [*rows[:index], row, *rows[index:]], index
 
 
+# Returns the number after the highest in use, skipping any that another record still refers to.
 def _next_number(column: Field, used: Iterable[str], year: int, referred: Collection[str]) -> str:
     numbers = ((text, int(match[0])) for text in used if (match := _LAST_DIGITS.search(text)))
     last = max(
@@ -289,7 +291,9 @@ def _next_number(column: Field, used: Iterable[str], year: int, referred: Collec
 
 
 def _with_balance(item: DisclosureItem, row: dict[str, str], typed: Mapping[str, str]) -> dict[str, str]:
-    """Return the row with what is still owed worked out, if a term of it was typed and it was not."""
+    """Return the row with what is still owed worked out, if the clerk typed a part of the sum but no
+    balance.
+    """
     for rule in item.rules(Sums):
         column = item.schema.field_named(rule.is_)
         terms = (*rule.of, *rule.less)

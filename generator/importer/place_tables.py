@@ -124,7 +124,7 @@ def _merge_with_records(
 def _published(
     draft: ParsedTable, package: Package, config: CountyConfig, options: ImportOptions
 ) -> Mapping[str, Sequence[Cells]]:
-    """Return by day the rows of the ledger that ``draft`` corrects, or that was taken back."""
+    """Return by day the rows of the ledger that ``draft`` corrects, or that was reverted."""
     if content := _reverted(draft, config, options):
         return rows_by_day([read_csv(content, "", TableReader(draft.item.schema))[0]])
     return rows_by_day(
@@ -152,7 +152,7 @@ def _as_stored(
 
 
 def _reverted(draft: ParsedTable, config: CountyConfig, options: ImportOptions) -> bytes | None:
-    """Return what a table held before it was taken back, unless it has a file again."""
+    """Return what a table held before it was reverted, unless it has a file again."""
     path = path_of(draft, config)
     if options.reverted is None or path is None or path.is_file():
         return None

@@ -154,6 +154,7 @@ def _answered(books: Books, result: Reconciliation, reference: str, answer: str,
 
 def _recorded(books: Books, result: Reconciliation, explanation: Explanation) -> BankChange:
     """Return the change that appends an explanation about ``result``; earlier explanations are kept."""
+    # A spreadsheet would run a cell that begins with one of these signs as a formula.
     text, by = (" ".join(words.split()).lstrip("=+-@ ") for words in (explanation.text, explanation.by))
     if not text or not by or max(len(text), len(by)) > LONGEST_EXPLANATION:
         raise BankError(

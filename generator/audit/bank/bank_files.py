@@ -24,9 +24,13 @@ from generator.read.registers.marks_file import stored_owner
 
 ACCOUNTS = "accounts.csv"
 EXPLANATIONS = "explanations.csv"
+# Number, owner, last digits of the account number, and digest.
 _ACCOUNT_HEADER = ("编号", "主体", "尾号", "校验值")
+# Date, description, other party, other text, amount and balance.
 _STATEMENT_HEADER = ("日期", "摘要", "对方", "其他", "金额", "余额")
+# "End not confirmed": the export had no closing balance, totals or count to show that it is complete.
 _OPEN_END = "末尾未证实"
+# Reference, explanation, the role of who gave it, and date.
 _EXPLANATION_HEADER = ("编号", "说明", "身份", "日期")
 # Matches seven or more digits, which may be grouped or partly starred, but not an ISO date.
 LONG_NUMBER = lazy_regex(r"(?!\d{4}-\d\d-\d\d(?![\d-]))[\d*＊](?:[ -]?[\d*＊]){6,}")

@@ -20,6 +20,7 @@ from generator.check.bank_marks.lines import (
 )
 from generator.core.values.period import Period
 
+# Up to this many possible items in transit, every subset of them is tried.
 _FEW = 12
 
 
@@ -34,6 +35,7 @@ def lacking_accounts(
         statements = [statement for statement in entity_statements if statement.account == account]
         last = next((statement for statement in reversed(statements) if statement.month <= month), None)
         reference = reference_of("H", str(account.number), last.month.text if last else "")
+        # The account still had money at its last statement, so it cannot have been closed.
         if last and last.month < month and last.closing:
             yield account, ""
         # Money may pass through an empty account, and an account that opens with a balance existed earlier.

@@ -21,7 +21,10 @@ GROUP_DAYS = 5
 _FEW_LINES = 12
 _MOST_PICKED = 4
 _LONGEST_RUN = 12
+# The highest accepted chance of a coincidence, estimated as the number of sums tried, times the step of
+# their amounts (``_finest``), divided by the amount sought.
 _CHANCE = Decimal("0.02")
+# The largest amount, in yuan, of a small line.
 _SMALL = 100
 _FEW_SMALL = 6
 

@@ -1,4 +1,9 @@
-"""Matches the bank's lines with the ledger's by amount, side and day; words only choose among candidates."""
+"""Matches the bank's lines with the ledger's by amount, side and day; words only choose among candidates.
+
+A line has a ``row`` if it is from the ledger (the ``book``), and none if it is from the bank. *Charges* are
+the bank's fees and interest. An amount is *round* if it is a multiple of 100. A *whole* is one line that
+equals the sum of several on the other side; see ``group_lines`` for the *bonds* that those must share.
+"""
 
 from __future__ import annotations
 
@@ -93,6 +98,7 @@ class Matching:
         """Match lines that were cleared or booked by the next month; a round amount alone is not enough."""
         count = Counter(line.amount for line in (*self.bank, *self.book))
         for line, row in pairs_by(self.bank, self.book, _by_cash, FAR_DAYS):
+            # Booked in an earlier month than it cleared, and no other unmatched line has this amount.
             is_cheque = (
                 _month(row) < _month(line) and line.kind is not LineKind.CASH and count[row.amount] == 2
             )
@@ -208,6 +214,7 @@ class Matching:
                 for line in _charges(self.bank)
                 if line.amount * row.amount > 0 and _month(line) <= _month(row)
             ]
+            # Running totals, by which a run of consecutive charges that adds up to the row is found.
             starts = {ZERO: 0}
             for end, so_far in enumerate(accumulate(line.amount for line in charges), 1):
                 if so_far - row.amount in starts and days_apart(charges[end - 1], row) <= FAR_DAYS:

@@ -33,6 +33,7 @@ def by_amount(line: MoneyLine) -> Hashable:
 
 def look_alike(first: MoneyLine, second: MoneyLine) -> bool:
     """Return whether the kind, text or party suggests that two lines are the same transaction."""
+    # Two fees are alike, for example, but two ordinary payments are not for that reason alone.
     if first.kind is second.kind is not LineKind.PLAIN or same_party(first.party, second.party):
         return True
     return are_alike(f"{first.text} {first.party}", f"{second.text} {second.party}")

@@ -1,4 +1,8 @@
-"""Compares each owner's ledger with the stored bank statements and the explanations of their lines."""
+"""Compares each owner's ledger with the stored bank statements and the explanations of their lines.
+
+A line has a ``row`` if it is from the ledger, and none if it is from the bank. A match is *vouched* if it
+relies on a person's explanation.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The result of comparing one owner's month with the bank: the outstanding items, and whether they agree."""
+"""The result of comparing one owner's month with the bank: the outstanding items, and whether they agree.
+
+A line has a ``row`` if it is from the ledger, and none if it is from the bank. An item is *under way* if
+one side has it and the other does not yet, as with a cheque that has not cleared.
+"""
 
 from __future__ import annotations
 

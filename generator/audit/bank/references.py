@@ -15,7 +15,11 @@ PARTED = "/"
 
 
 def reference_of(letter: str, *facts: str) -> str:
-    """Return a short name for ``facts``."""
+    """Return a short name for ``facts``.
+
+    ``letter`` says what is named: Z a ledger row, Y a bank line, H an account without a statement, and N a
+    question about a payee.
+    """
     return (letter + short_digest(*facts)[:7]).upper()
 
 

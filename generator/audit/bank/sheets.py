@@ -1,6 +1,9 @@
-"""Puts a reconciliation into the form of a 银行存款余额调节表, with the ledger's lines beside the bank's.
+"""Puts a reconciliation into the form of a bank reconciliation statement (银行存款余额调节表).
 
 Of the bank's text, a sheet shows only the kind of each line. A party is masked unless it is an organisation.
+
+The ledger's lines are shown beside the bank's. A *mark* is the public record that a month agrees with the
+bank.
 """
 
 from __future__ import annotations

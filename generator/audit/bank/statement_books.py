@@ -1,4 +1,8 @@
-"""Decides by their figures which of the ledger's books a bank statement belongs to."""
+"""Decides by their figures which of the ledger's books a bank statement belongs to.
+
+A *book* is one account of one owner. A month is *undivided* if its ledger does not separate cash from bank
+deposits.
+"""
 
 from __future__ import annotations
 

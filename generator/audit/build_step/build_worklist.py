@@ -2,6 +2,8 @@
 
 The list of these pages is stored in the private cache of flags, because even their file names reveal which
 flags were raised.
+
+The *worklist* is the auditor's list of the county's flags. An *edition* is the audit site in one language.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Plans the worklist's pages in groups, so that a changed flag renews only the pages that show it."""
+"""Plans the worklist's pages in groups, so that a changed flag renews only the pages that show it.
+
+Each group has a key made from its inputs, and is rendered again only when that key changes. An *edition* is
+the audit site in one language.
+"""
 
 from __future__ import annotations
 

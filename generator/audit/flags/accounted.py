@@ -13,9 +13,11 @@ from generator.subjects.finance.rows import LedgerEntry
 
 # A series is regular from this many months on.
 REGULAR_MONTHS = 3
+# Utilities, taxes and interest.
 _BILLED = ("水电费", "税费", "利息")
 # Other rules compare the ledger with these tables.
 _OWED = ("debts", "distribution", "land_compensation")
+# For each kind of payment, the kind of income that it gives back or passes on.
 _CAME_AS = {
     Nature.REPAID: Nature.BORROWED,
     Nature.DEPOSIT: Nature.DEPOSIT,

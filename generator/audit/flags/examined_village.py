@@ -1,4 +1,8 @@
-"""The result of examining one village, which the build caches for the worklist, the desk and the reports."""
+"""The result of examining one village, which the build caches for the worklist, the desk and the reports.
+
+*Facts* are what a village contributes to the rules that compare villages. A *note* says why a rule could
+not be applied.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Runs every red flag on one village's books, and compares the villages' facts."""
+"""Runs every red flag on one village's books, and compares the villages' facts.
+
+A *red flag* is a rule, and a *flag* one case that it finds. A *note* (``NotCompared``) says why a rule
+could not be applied. A *gap* is a flag that only says that a link was not found; ``books.gaps``, however,
+are the months without a ledger.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Gives distinct ids to flags with the same subject, and keeps an id with the rows that were asked about."""
+"""Gives distinct ids to flags with the same subject, and keeps an id with the rows that were asked about.
+
+A *subject* is what a flag is about, such as one contract. A *step* is an entry of the question log, such as
+a question or an answer. A flag's *digest* changes when its rows do.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""A bank's export as it is written: its lines, and what it states about itself."""
+"""A bank's export as it is written: its lines, and what it states about itself.
+
+An *export* is the statement file that the bank provides, and a *line* is one transaction in it.
+"""
 
 from __future__ import annotations
 
@@ -49,6 +52,9 @@ class Export:
     names_sides: bool = False  # known headings, flags or signs distinguish income from expense
 
     def state(self, name: str, figure: Decimal | None) -> None:
-        """Note a figure that the export gives for itself."""
+        """Note a figure that the export gives for itself.
+
+        ``name`` is "opening", "closing", "in", "out", "count", "in count" or "out count".
+        """
         if figure is not None:
             self.stated.setdefault(name, []).append(figure)

@@ -15,20 +15,27 @@ from generator.read.formats.cells.date_parser import read_day
 from generator.read.formats.cells.grid import Cell
 
 FIGURE = lazy_regex(r"\d+(?:,\d{3})*(?:\.\d+)?")
+# A label, its figure and an optional unit of counting: 期末余额:1,200.00 or 支出 12 笔. In all these
+# patterns, a bar separates two cells (see ``row_text``).
 _STATED = lazy_regex(
     rf"([\u4e00-\u9fff]+)[^\d\-|\u4e00-\u9fff]{{0,8}}\|?\s*(-?{FIGURE.pattern})(?![\d年./-]|,\d)"
     r"(?:[\s|]*([笔条])(?!数))?"
 )
 # Words that only mark a figure as a sum of the lines.
 _SUMMING = "(?:[总合累共]计?|汇总|有|交易|发生|记录|金?额|[笔条]?数)"
+# The label of an income or expense total, such as 贷方合计. Group 1 matches only for income.
 _OF_SIDE = lazy_regex(rf"(?:(收入|贷方?|存入|转入)|支出|借方?|支取|转出){_SUMMING}*$")
+# A cell that is only a label, such as 账号 (account number) or 币种 (currency).
 _LABEL = lazy_regex(r"\D*(?:[数额号名称期种别计间]|收入|支出|开户行):?")
 _ASIDE_OF_LABEL = lazy_regex(r"\[[A-Za-z .'()/-]*\]|\((?:人民币)?[元笔]\)")
 _DAY = r"((?:19|20)\d\d(?:[-/.年]\d\d?[-/.月]\d\d?日?|\d{4}))(?!\d)"
+# A date range such as 2026-03-01 至 2026-03-31, and one end of it, such as 起始日期:20260301.
 _SPAN = lazy_regex(rf"(?<!\d){_DAY}(?: [\d:]+)?[\s|]*[-~—–至到]+[\s|]*{_DAY}")
 _BOUND = lazy_regex(rf"(?:起始|开始|结束|终止|截止)(?:日期?|时间)[\s:|]*{_DAY}")
+# The account's number and holder, but not those of the other party (对方).
 _NUMBER = lazy_regex(r"(?<!对方)(?:[账帐卡]号|账户(?!.{0,2}余额))[^\d|]{0,6}\|?\s*(\d[\d *-]{5,}\d)")
 _HOLDER = lazy_regex(r"(?<!对方)(?:户名|(?:账户|客户|单位)名称)[\s:|]*([^\s|]+)")
+# 第 1 页 共 3 页, or "Page 1 of 3".
 _PAGE = lazy_regex(
     r"第\s*(\d+)\s*页[\s,/|]*共\s*(\d+)\s*页"
     r"|(?:第|页[码次数]?[\s:|]*|(?i:page)[\s:]*|(?<![^|]))(\d{1,3})\s*(?:/|of)\s*(\d{1,3})(?![\d/])"
@@ -38,6 +45,7 @@ _ASIDE = lazy_regex(
     rf"{_DAY}|\d{{4}}年(?:\d\d?月)?|\d\d?:\d\d(?::\d\d)?|[\d.]+\s*(?:%|个?工作日|[日天月组号])|(?<![\d.,])\d[.、)](?!\d)"
     r"|第\s*1\s*页|共\s*1\s*页"
 )
+# A value whose label shows that it is not an amount, such as a phone number or a branch.
 _LABELLED = lazy_regex(
     r"(?:[号码员]|电话|热线|致电|拨打|客服|机构|网点|利率|时间|日期|期间|月份|年度|地址|开户行|户名|名称|币[种别]|次数)+"
     r"[\s:|]*[^\s|;]+"
@@ -92,7 +100,11 @@ def _stated_name(label: str, unit: str) -> str:
 
 
 def read_note(export: Export, cells: Sequence[Cell], row: int, *, is_head: bool) -> bool:
-    """Note what a row outside the lines says, and return whether it states a figure."""
+    """Note what a row outside the lines says, and return whether it states a figure.
+
+    Each part that is understood is replaced by "#". Any figure that remains goes to ``export.loose``, for
+    ``prove_export`` to explain. ``is_head`` means that the row is above the column headings.
+    """
     text = row_text(cells)
     if not re.search("[本当]日|日小?计|小计", text):
         export.named_days += named_days(text, row)

@@ -21,12 +21,14 @@ from generator.read.formats.cells.amounts import is_nothing, read_amount
 from generator.read.formats.cells.grid import Cell, cell_name
 from generator.read.formats.cells.normalise_label import normalise_label
 
+# An account number, possibly masked, in the same cell as a name: 某某商店(6200****1234).
 _NUMBER_BY_NAME = lazy_regex(r"[\s/|,，:：(（-]*(?<![\d*])(?=[\d* -]*\d)[\d*][\d* -]{5,}[\s/|,，:：)）-]*")
 _WORDS = lazy_regex(r"[\u4e00-\u9fff]|^[A-Za-z ]+$")
 _OPENING = lazy_regex("^(?:期初|上期|上月|月初|承前|承上|接上页|上页)")
 _CLOSING = lazy_regex("^(?:期末|月末)(?:余额|结余)")
 _SUBTOTAL = lazy_regex("^(?:本?[日月页期年]|当[日月]|.{1,8}月份?)?(?:[合小总累]计|汇总)|^(?:过次页|转下页)")
 _WHOLE_TOTAL = lazy_regex("(?:本期)?[合总]计:?")
+# Direction flags. The bank credits (贷, C) money that comes in, and debits (借, D) money that goes out.
 _INWARD = lazy_regex("贷|收|入|存|来|^C|^\\+")
 _OUTWARD = lazy_regex("借|支|付|出|取|往|^D|^-")
 # The positions of a sheet's columns, by role.

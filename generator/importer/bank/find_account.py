@@ -1,4 +1,9 @@
-"""Finds the bank account of an export, and the ledger's book (its *entity*) for that account."""
+"""Finds the bank account of an export, and the ledger's book (its *entity*) for that account.
+
+An account's ``tail`` is the last four digits of its number. ``fits`` scores each book by how well it
+matches the export; 0 means not at all. A ledger is *undivided* if it does not separate cash from bank
+deposits.
+"""
 
 from __future__ import annotations
 

@@ -11,15 +11,19 @@ from generator.core.system.lazy_regex import lazy_regex
 
 _TIME = r"(?:[\sT]*\d\d?[:时]\d\d(?:[:分]\d\d秒?)?)?"
 _TO = r"[\s|]*[-~—–至到]+[\s|]*"
+# 2026-03-05, 20260305 or 3月5日. Group 1 is the year; month and day are groups 2-3, 4-5 or 6-7. The end of
+# a range has its month in group 8 or 9, and its day in group 10.
 _DAY = lazy_regex(
     r"(?<![\d.,])(?:((?:19|20)\d\d)(?:\s*[-/.年]\s*(\d\d?)\s*[-/.月]\s*(\d\d?)|(\d\d)(\d\d)(?:\d{6})?)"
     rf"|(\d\d?)(?:\s*月\s*|[-/.](?=\d\d?\s*[~至到]))(\d\d?))(?!\d|\.\d)\s*[日号]?{_TIME}"
     # The end of a range may leave out the year, and the month.
     rf"(?:{_TO}(?!(?:19|20)\d\d)(?:(\d\d?)\s*[-/.月]\s*|(\d\d)(?=\d\d))?(\d\d?)(?![\d:])[日号]?{_TIME})?"
 )
+# A year, a month or a time of day.
 _NO_DAY = lazy_regex(
     r"(?<!\d)(?:19|20)\d\d(?:[-/.年]\d\d?月?|\d\d|年)(?![\d/.]|-\d\d?(?!\d))|\d\d?:\d\d(?::\d\d)?"
 )
+# Signs of a date that ``_DAY`` cannot read, such as 上半月 (the first half of the month).
 _UNREAD = lazy_regex(
     r"(?:日期|时间|期间|截[止至]日?|起止)[\s:|]*[^\s|\u4e00-\u9fff#]*\d|月[一二三四五六七八九十廿卅]+[日号]|[上下]半月|[上中下]旬"
 )

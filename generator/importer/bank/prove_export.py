@@ -1,4 +1,8 @@
-"""Finds the order and the signs in which an export's balances add up, and verifies its stated figures."""
+"""Finds the order and the signs in which an export's balances add up, and verifies its stated figures.
+
+A *reading* is one interpretation of the lines: an order, and a sign for each amount. A *break* is a line
+whose balance is not the previous balance plus its amount.
+"""
 
 from __future__ import annotations
 
@@ -228,6 +232,7 @@ def _breaks(balance: Decimal, lines: Sequence[ExportLine]) -> Iterator[tuple[Exp
             balance = line.balance
 
 
+# Returns the number of breaks, and whether the lines contradict the stated figures.
 def _doubts(opening: Decimal, lines: Sequence[ExportLine], export: Export) -> tuple[int, bool]:
     return sum(1 for _break in _breaks(opening, lines)), any(_contradictions(opening, lines, export))
 
@@ -260,6 +265,7 @@ def _contradictions(opening: Decimal, lines: Sequence[ExportLine], export: Expor
     amounts = [line.amount for line in lines]
     income = [amount for amount in amounts if amount > 0]
     expense = [-amount for amount in amounts if amount < 0]
+    # Figures that are stated on each page either add up to the whole, or the last one is cumulative.
     figures = {name: {abs(sum(values, ZERO)), abs(values[-1])} for name, values in stated.items()}
     # A reversal may be written as a negative figure of its own side, so the totals are compared net.
     if "in" in figures and "out" in figures:

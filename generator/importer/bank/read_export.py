@@ -2,6 +2,9 @@
 
 Nothing is passed over: words under unknown headings go with their line, and figures outside the lines are
 kept to be accounted for. No message repeats a cell: it may hold a name or an account number.
+
+Besides the schema's roles, the columns have two extra keys: "more" for the columns that were not
+recognised, and "mapped" for the money columns that a user has identified.
 """
 
 from __future__ import annotations
@@ -33,6 +36,7 @@ from generator.read.formats.money.stated_money import stated_money
 from generator.read.grids.heading.header_rows import HeadingLabel, heading_at
 
 _OF_MONEY = ("income", "expense", "amount", "side", "balance")
+# The number of rows, and of sheets, in which headings are looked for.
 _SEARCHED = 60
 _TITLE_ROWS = 4
 
@@ -98,6 +102,7 @@ def headings_of(grids: Sequence[Grid]) -> list[HeadingLabel]:
     widest: list[HeadingLabel] = []
     for grid in grids[:_SEARCHED]:
         for row, cells in enumerate(grid.rows[:_SEARCHED]):
+            # Try headings of one and of two rows, as far as they fit above this row.
             for depth in (1, 2)[:row]:
                 heading = heading_at(grid, row - depth, depth)
                 if not heading:

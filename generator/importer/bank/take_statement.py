@@ -141,6 +141,7 @@ def read_clean_export(
         if len({re.sub(r"[^\d*]", "", number)[-4:] for number in export.numbers}) > 1:
             raise BankError(_("This file has several accounts; export one file for each"))
         proved = prove_export(export, partial(_openings, books))
+        # These are the amounts negated: a match below means that the balances forced the opposite sign.
         written = {(line.row, -line.amount) for line in export.lines if not line.is_outward}
         maps_sides = not {"收入", "支出"}.isdisjoint(new.values())
         if maps_sides and any((line.row, line.amount) in written for line in proved.lines):
@@ -303,6 +304,7 @@ def _left(result: Reconciliation) -> tuple[list[date], list[MoneyLine]]:
     return days, [line for line in result.ledger.lines if line in unmatched]
 
 
+# Raises BankError if the ledger's first entries suggest that the statement starts late.
 def _require_start(result: Reconciliation) -> None:
     days, left = _left(result)
     opening = sum(statement.opening for statement in result.statements)
@@ -319,6 +321,7 @@ def _require_start(result: Reconciliation) -> None:
         raise BankError(problem.format(day=min(days)), Override.WHOLE)
 
 
+# Raises BankError if the ledger's last entries suggest that the statement stops early.
 def _require_end(result: Reconciliation) -> None:
     days, left = _left(result)
     late = [line for line in left if days and line.day >= max(days)]

@@ -1,4 +1,7 @@
-"""Determines the period under which a document is filed."""
+"""Determines the period under which a document is filed.
+
+截止日 is the date up to which a financial statement is drawn up.
+"""
 
 from __future__ import annotations
 

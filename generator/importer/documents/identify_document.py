@@ -38,9 +38,12 @@ _TITLE_WORDS: Mapping[str, tuple[str, ...]] = {
 _FIRST_LINES = 6
 _WORD = (".docx", ".docm", ".doc", ".wps")
 _PLAIN = (".txt", ".md")
+# Words that report an election's result, such as 得票 (votes received).
 _RESULT = lazy_regex(r"得票|赞成票|当选为|当选(?:人员?)?(?:名单|如下)|有效票|收回选票|\d\s*票")
+# The first line of a letter, such as 各位村民： (Dear villagers).
 _SALUTATION = lazy_regex("[^：:。]{2,40}(?:[：:]|好[！!])")
 _OF_TABLES = lazy_regex("金额|收入|支出|元|姓名|户主|数量")
+# A separator of cells, but not the comma in 1,200.
 _DELIMITED = lazy_regex(r"(?<!\d)[,;|]|[,;|](?!\d{3}\D)")
 
 

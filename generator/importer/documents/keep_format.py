@@ -1,4 +1,7 @@
-"""Writes a corrected document in the format of its file: YAML, Markdown, plain text or a tally's CSV."""
+"""Writes a corrected document in the format of its file: YAML, Markdown, plain text or a tally's CSV.
+
+A *tally* is an election's result as a table, with a row for each candidate.
+"""
 
 from __future__ import annotations
 
@@ -140,6 +143,8 @@ def _edited(text: str, fields: _Fields, read: Callable[[str], _Fields]) -> str:
                 # In an amendment's file, a key says what the mark before the field's text says.
                 former = read_mark(former)[1] or former
                 new = read_mark(new)[1]
+            # The old value may occur several times. Keep the first replacement that leaves fewer fields
+            # wrong.
             places = re.finditer(re.escape(former), text)
             tries = (f"{text[: place.start()]}{new}{text[place.end() :]}" for place in places)
             text = next(

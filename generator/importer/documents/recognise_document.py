@@ -1,6 +1,9 @@
 """Assigns the paragraphs and tables of a text to the fields of a document.
 
 A line's *disposition* is what the import did with it: see document_account.
+
+A *tally* is an election's result as a table. A *committed* file is one that is put directly into the
+records, without an import.
 """
 
 from __future__ import annotations

@@ -29,6 +29,7 @@ from generator.read.formats.cells import grid
 from generator.read.grids.cell_findings import TO_CORRECT, CellFinding
 
 _MARKER = "cunwu import"
+# Keyed by ``is_error``: red for errors, yellow for warnings.
 _FILLS = {
     True: PatternFill("solid", fgColor="FFFFC7CE"),
     False: PatternFill("solid", fgColor="FFFFEB9C"),

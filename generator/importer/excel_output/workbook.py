@@ -43,6 +43,7 @@ LIST_LIMIT = 255
 _EPOCH = (1980, 1, 1, 0, 0, 0)
 _MOMENT = datetime(1980, 1, 1)
 _MODIFIED = re.compile(rb"(<dcterms:modified[^>]*>)[^<]*(</dcterms:modified>)")
+# The characters that a sheet's name must not have, and Excel's limit on its length.
 _FORBIDDEN = re.compile(r"[\[\]:*?/\\']")
 _NAME_LIMIT = 31
 _AUTHOR = "cunwu"

@@ -202,6 +202,7 @@ def _validation(column: Field, names: Names) -> DataValidation | None:
         validation = DataValidation(type="list", formula1=f'"{joined}"', allow_blank=True)
         error = _("Write “yes” or “no” in this cell")
     elif column.type == "date":
+        # The limits are the serial numbers that Excel gives to 1950-01-01 and 2099-12-31.
         validation = DataValidation(
             type="date", operator="between", formula1="18264", formula2="73050", allow_blank=True
         )

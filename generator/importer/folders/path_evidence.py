@@ -32,6 +32,7 @@ from generator.read.formats.cells.title_dates import find_dates, written_time
 
 _LIKE_A_PLACE = re.compile(r"[\u4e00-\u9fff](?:村|社区|嘎查|镇|乡|街道|苏木)(?: |$)")
 _LIKE_A_TIME = re.compile("[0-9年月季]")
+# A year without a number before a month or quarter, as in 去年三月 (March of last year).
 _YEAR_IN_WORDS = re.compile(f"(?<![{NUMERALS}])年度?[{NUMERALS}第]")
 
 

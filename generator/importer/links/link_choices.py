@@ -20,6 +20,7 @@ MEETING = "决议"
 _LARGE = Decimal(5000)
 # A meeting is a likely link if its minutes contain this share of the entry's summary.
 _LIKELY = 0.5
+# Routine expenses that need no meeting: officers' pay, lost-work allowances, utilities, taxes and interest.
 _DUE_ANYWAY = ("干部报酬", "误工补贴", "水电费", "税费", "利息")
 
 

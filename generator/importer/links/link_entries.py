@@ -1,6 +1,6 @@
-"""Offers a ledger's entries the things and meetings that they may belong to, and writes what is confirmed.
+"""Suggests links from ledger entries to *things* (projects and contracts) and meetings, and applies them.
 
-Under a schema without the column 关联, a thing is cited in the summary: 「（项目 2026-02）」.
+Under a schema without the column 关联 (link), a thing is cited in the summary: 「（项目 2026-02）」.
 """
 
 from __future__ import annotations

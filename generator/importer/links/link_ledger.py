@@ -1,4 +1,7 @@
-"""Combines an imported ledger with its village's records, so that its entries can be linked to them."""
+"""Combines an imported ledger with its village's records, so that its entries can be linked to them.
+
+A *thing* is a project or a contract.
+"""
 
 from __future__ import annotations
 

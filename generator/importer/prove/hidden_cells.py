@@ -76,6 +76,7 @@ def _about_struck(
         names = [name for name, column in columns.items() if (record.row, column) in affected]
         if not names or (is_proved and numeric.intersection(names)):
             continue
+        # A row counts as struck out if more than half of its filled cells are.
         is_struck_row = positions is grid.struck and 2 * len(names) > len(columns)
         cells = _abbreviated_list([cell_name(record.row, columns[name]) for name in names])
         facts = {"rows": record.row + 1, "cells": cells, **_how_to_confirm(record)}

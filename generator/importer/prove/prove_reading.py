@@ -57,7 +57,9 @@ class _OcrProof:
         self._draft = draft
         self._schema = draft.item.schema
         self._proved: set[tuple[int, str]] = set()
+        # The cells that OCR read, by record index and column name.
         self.seen: dict[tuple[int, str], SeenCell] = {}
+        # The cells that are blank in the picture, but have a value in the record.
         self._filled: list[tuple[int, str]] = []
         for index, record in enumerate(draft.records):
             sheet = sheets.get((record.file, record.sheet))

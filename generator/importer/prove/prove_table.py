@@ -3,6 +3,9 @@
 A *draft* is a parsed table that is not written yet, and a *claim* a balance or total that its sheet states. A
 *series* is the key of one account in a ledger, whose ``sides`` are its income and expense columns. A
 *witness* is the kind of independent figure that confirms the amounts.
+
+A *tally* is the TableSums of one account or list. An opening balance is *lone* if no second balance
+confirms it.
 """
 
 from __future__ import annotations
@@ -204,6 +207,7 @@ class _LedgerProof(LedgerClaims):
     def _witnesses(self, series: Series) -> tuple[Witness, ...]:
         records = self._accounts[series]
         stated = [index for index, record in enumerate(records) if record.has_balance]
+        # Balances confirm the entries after the first stated balance, up to the last one.
         first = -1 if series in self._opened else min(stated, default=len(records))
         last = len(records) if series in self._closed else max(stated, default=-1)
         by_balance = []

@@ -3,6 +3,8 @@
 A *draft* is a parsed table that is not written yet; ``drafts`` lists each with the name of its file. A
 trial balance has one figure for all cash and one for all bank deposits. A *pool* is such a figure together
 with the books of the ledger that it covers.
+
+A *book* is one account of one owner: ``record.book[0]`` is the owner, and ``record.book[-1]`` the account.
 """
 
 from __future__ import annotations

@@ -120,6 +120,8 @@ class _Recalculation:
             if row < len(grid.rows) and column < grid.width
         }
         waiting -= self._typed.keys()
+        # A cell is pushed twice: first without its formula, and again with it, below the cells that it
+        # reads.
         stack: list[tuple[Address, Term | None]] = [(key, None) for key in sorted(waiting, reverse=True)]
         while stack and self._reads_left > 0:
             address, expression = stack.pop()

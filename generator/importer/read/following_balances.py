@@ -1,6 +1,9 @@
 """Lets the running balances of a ledger's sheet follow the amounts that a clerk edits at the desk.
 
 A book's last balance never follows. It is what proves the entries, so the clerk takes it from the passbook.
+
+A balance *follows* an edit when it is recomputed: if an expense changes from 100 to 120, the later balances
+fall by 20. The *desk* is the clerks' web application.
 """
 
 from __future__ import annotations

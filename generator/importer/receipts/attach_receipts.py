@@ -1,4 +1,8 @@
-"""Cleans photographs and PDF files, scans them for leaks and stores them as receipts of a payment."""
+"""Cleans photographs and PDF files, scans them for leaks and stores them as receipts of a payment.
+
+The *guard* is the scan for personal data. A *bar* is a black rectangle that covers a number in a picture.
+An *excerpt* is a generated page that is published in place of an invoice.
+"""
 
 from __future__ import annotations
 
@@ -348,7 +352,7 @@ def _caption_findings(caption: str, place: Place) -> Iterator[Finding]:
 
 
 def _invoice_findings(upload: UploadedFile, cell: _Cell) -> Iterator[Finding]:
-    """Yield what is wrong with a file's invoices; a red one belongs only where money came back."""
+    """Yield what is wrong with a file's invoices; a red one (a credit note) belongs only to a refund."""
     income, expense, summary = (
         cell.rows.cell(cell.index, cell.rows.schema.name_of(role) or "")
         for role in ("income", "expense", "lead")

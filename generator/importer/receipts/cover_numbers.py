@@ -51,6 +51,8 @@ def _merged(kinds_and_boxes: Iterable[tuple[str, Box]]) -> list[tuple[str, Box]]
     for kind, box in sorted(kinds_and_boxes, key=lambda pair: pair[1].left):
         for index, (known, other) in enumerate(merged):
             height = min(box.height, other.height, max(box.width, other.width))
+            # Boxes of one kind are joined across a small gap; boxes of different kinds only if they
+            # overlap.
             is_near = box.left - other.right < (2 * height if kind == known else -height)
             if is_near and abs(box.middle - other.middle) < height / 2:
                 merged[index] = (kind if known == UNREADABLE else known, Box.around((box, other)))

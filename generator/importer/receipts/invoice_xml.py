@@ -72,6 +72,7 @@ def invoice_of_xml(content: bytes) -> Invoice:
     buyer = name_in(first("BuyerName"))
     seller = name_in(first("SellerName"))
     day = day_in(first("IssueTime", "RequestTime"))
+    # A red invoice is a credit note, which reverses an earlier invoice.
     is_red = first("InIssuType") == "N"
     added = None if net is None or tax is None else net + tax
     words = first("TotalTax-includedAmountInChinese")

@@ -66,6 +66,7 @@ def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[Parsed
         if carried.get(receipts):
             moved += _moved_findings(draft, record, cells, receipts)
         paid = _payment(schema, record.cells)
+        # The number of identical payments has changed, so the receipt may now be on the wrong one.
         if draft.item.is_ledger and carried.get(receipts) and 0 < was[paid] != now[paid]:
             moved.append(
                 _finding(draft, config, "sheet-receipts-alike", key="、".join(key_of(schema, cells)))

@@ -201,6 +201,7 @@ def _proposal(invoices: Sequence[Invoice], payments: Sequence[PayingRow]) -> Rec
             "check it and choose the payment manually"
         )
         return ReceiptProposal(None, why, choices)
+    # The second choice is as good in everything but its date, and is not clearly further away.
     if len(choices) > 1 and (second := distance(choices[1]))[:4] == best[:4] and second[4] - days < _NEARER:
         return ReceiptProposal(None, _("Several payments have this amount; choose one manually"), choices)
     if has_invoice:

@@ -50,6 +50,7 @@ def read_receipt(name: str, content: bytes) -> tuple[tuple[Invoice, ...], bool, 
 
 def is_of_person(invoice: Invoice) -> bool:
     """Return whether an invoice names a private person as its buyer or seller."""
+    # 个人 ("an individual") alone names nobody, but after a name it marks that name as a person's.
     names = (name.partition("(")[0] for name in (invoice.buyer, invoice.seller) if name != "个人")
     return any(map(is_person, names)) or "(个人)" in invoice.buyer + invoice.seller
 

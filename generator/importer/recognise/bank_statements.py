@@ -88,6 +88,7 @@ def _is_statement_of(statement: ParsedTable, ledger: ParsedTable) -> bool:
     if statement.period.end < ledger.period.start or ledger.period.end < statement.period.start:
         return False
     payments = _payments(statement)
+    # More than half of the statement's amounts are in the ledger.
     return 2 * (payments & _payments(ledger)).total() > payments.total()
 
 

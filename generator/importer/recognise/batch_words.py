@@ -1,4 +1,7 @@
-"""Reads the words by which a sheet says which batch of payments it holds: 补发, 追回, 第二批."""
+"""Reads the words by which a sheet says which batch of payments it holds: 补发, 追回, 第二批.
+
+These three mean a back payment, money that was recovered, and the second batch.
+"""
 
 from __future__ import annotations
 

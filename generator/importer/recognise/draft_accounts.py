@@ -25,7 +25,10 @@ def draft_accounts(
     sheet: SheetContext,
     result: RecognisedWorkbook,
 ) -> None:
-    """Add the drafts of one table's ``accounts`` to ``result``; raises UnidentifiedTableError."""
+    """Add the drafts of one table's ``accounts`` to ``result``; raises UnidentifiedTableError.
+
+    ``location`` is the item's name and the slug.
+    """
     drafts: list[ParsedTable] = []
     findings = []
     dispositions = []

@@ -122,11 +122,15 @@ def draft_table(
     sheet: SheetContext,
     result: RecognisedWorkbook,
 ) -> None:
-    """Add the drafts of one of a sheet's ``tables`` to ``result``; raises UnidentifiedTableError."""
+    """Add the drafts of one of a sheet's ``tables`` to ``result``; raises UnidentifiedTableError.
+
+    ``location`` is the item's name and the slug.
+    """
     grid = part.grid
     table = part.table
     name, slug = location
     labels = (grid.name, sheet.stem, *sheet.asked.folders)
+    # The sheet's first table, whose titles also apply to the later ones.
     first = table if table.heading.row == tables[0].heading.row else tables[0]
     _refuse_other_titles(sheet, first, grid, name)
     item, time, titles = _identify(sheet, table, first, grid, name)

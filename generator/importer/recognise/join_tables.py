@@ -264,6 +264,7 @@ def _sorted_by_date(draft: ParsedTable) -> ParsedTable:
         bool(first.cells[income]) != bool(other.cells[income]) for first, other in pairwise(entries)
     )
     days = [record.cells[column.name] for record in entries]
+    # The sides are listed apart if there are two blocks of columns, or if the side changes only once.
     if days == sorted(days) or (len(draft.columns) < 2 and side_changes != 1):
         return draft
     records = sorted(draft.records, key=lambda record: (not record.is_opening, record.cells[column.name]))

@@ -1,4 +1,9 @@
-"""Keeps a list of income and a list of expenses with the same headings from reversing each other."""
+"""Keeps a list of income and a list of expenses with the same headings from reversing each other.
+
+A list's *direction* says whether its single column of amounts is income or expense. If the direction that
+was saved for a list of income were applied to a list of expenses, each payment would be counted as a
+receipt.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""Reads a sheet with the mapping saved for its headings, and proposes one if its columns are unclear."""
+"""Reads a sheet with the mapping saved for its headings, and proposes one if its columns are unclear.
+
+A *mapping* says which field each heading means, such as that "Paid" is the expense. A *proposal* is a
+mapping that the clerk is asked to accept. A *direction* says whether a single column of amounts is income
+or expense.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Adds to an imported ledger the opening rows that its sheet does not have as rows."""
+"""Adds to an imported ledger the opening rows that its sheet does not have as rows.
+
+An *opening row* holds only the balance brought forward (上月结转) of one account.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Applies the pairing of transfers to a draft, which is an imported table that is not saved yet."""
+"""Applies the pairing of transfers to a draft, which is an imported table that is not saved yet.
+
+A transfer between a village's own accounts, such as a cash withdrawal, is booked as an expense of one and
+an income of the other. Each of these entries is a *half*.
+"""
 
 from __future__ import annotations
 

@@ -133,6 +133,7 @@ def _recognise_sheet(grid: Grid, sheet: SheetContext, result: RecognisedWorkbook
         name = other[0]
         slug = sheet.asked.slug or other[1]
     latest = county_index.items[name][-1]
+    # A "guest" is another item whose tables the ledger's folder also accepts (``also_holds``).
     if latest.is_ledger and (guests := county_index.items.get(latest.accepts.also_holds)):
         rows = [texts for row in range(len(grid.rows))[: 2 * TITLE_ROWS] if (texts := row_texts(grid, row))]
         if has_guest_shape(rows, latest, guests[-1]):

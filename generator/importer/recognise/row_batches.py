@@ -26,6 +26,8 @@ from generator.read.grids.titles.scheme_labels import heads_schemes
 
 Span = tuple[date, date]
 _Texts = Mapping[HeadingLabel, Mapping[int, str]]
+# Headings of the period that a payment is for (所属月份), the period in which it was paid (发放月份), and
+# its date (发放日期).
 OF_ANY_PERIOD = lazy_regex("所属(?:期间?|年?月份?|时间|季度|年[度份])")
 OF_PAID_PERIOD = lazy_regex(
     "^(?:发放|补[贴助]|津贴)?(?:期[间别次]|时段|年?月份?|季度|年[度份])$|(?i:^(?:month|quarter|period|year)$)"

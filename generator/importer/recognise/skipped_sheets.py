@@ -51,7 +51,7 @@ def _reason_from_sheet_alone(grid: Grid, given: GivenIdentity) -> str:
 
 
 def row_of_nothing(grid: Grid) -> int | None:
-    """Return the row that says 本月无收支 where nothing but titles appears above it, else None."""
+    """Return the row that says 本月无收支 (no transactions this month) below only titles, else None."""
     rows = [number for number, row in enumerate(grid.rows) if not is_empty(row)]
     return next((number for number in rows[1 : TITLE_ROWS + 1] if says_nothing(grid.rows[number])), None)
 

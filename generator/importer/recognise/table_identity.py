@@ -26,15 +26,19 @@ from generator.read.formats.cells.title_dates import (
 )
 from generator.read.grids.answers import TableTime
 
+# A file name as cunwu writes it: finance-2026-03 for a download, or 2026q1--farmland for a record.
 _EXPORTED = lazy_regex(
     r"(?:(?P<item>[a-z0-9-]+?)-)?(?P<period>[12]\d{3}(?:-\d{2}(?:-\d{2})?|-?[qh][1-4])?)"
     # A number behind a single dash belongs to the date, unless the name is a download's.
     r"(?:(?:--|-(?(item)|(?=[a-z])))(?P<slug>[a-z0-9][a-z0-9-]*))?"
 )
+# Any name that ends in 村 (village) or 社区 (community), whether or not the county has it.
 _SOME_VILLAGE = lazy_regex(r"[\u4e00-\u9fff]{2,6}?(?:村|社区)(?=民?委员会|[^民务级集]|$)")
+# A village's name (group 1), perhaps followed by its committee or one of its groups: 石桥村一组.
 _IN_VILLAGE = lazy_regex(
     r"(.{2,}?(?:村|社区))(?:村?民?委员?会|居民?委员?会|[-/,、]?.{1,8}[组社队屯](?<!合作社)(?:[0-9]+号)?)?"
 )
+# An English title whose only number is a year, such as "Projects 2026".
 _TITLE_WITH_YEAR = lazy_regex(r"(?i)(?=.*[a-z])(?:[ -/:-~]*[ _(-])?(20[0-9]{2})(?:[ _),:-][ -/:-~]*)?")
 _PART_OF_YEAR = lazy_regex(rf"(?i)(?<![a-z])(?:{MONTH_NAME}|quarter|half|q[1-4]|h[12])(?![a-z])")
 # Layouts that show the state on one day: 截至2026年12月31日 means the period that contains the day.

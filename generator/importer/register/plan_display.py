@@ -1,4 +1,7 @@
-"""Decides on which days imported lists of persons show their names, and which may not be displayed."""
+"""Decides on which days imported lists of persons show their names, and which may not be displayed.
+
+A *display* is the time for which a list's names are shown, online or on the village's board.
+"""
 
 from __future__ import annotations
 
@@ -21,6 +24,7 @@ from generator.read.package_reader import PackageReader
 from generator.read.registers.publications_file import empty_register
 
 _USUAL_DAYS = 15  # where no statute sets a minimum
+# The findings that a list's commitment is missing or out of date. They are dropped from the report.
 _SETTLED = ("seal-missing", "seal-stale")
 
 

@@ -1,4 +1,8 @@
-"""Reports the figures of each imported record together with its verdict, so that the two never disagree."""
+"""Reports the figures of each imported record together with its verdict, so that the two never disagree.
+
+A *reading* is the summary of a record's figures that the clerk is shown, so that a misread sheet is
+noticed. The *verdict* says whether a total or a balance confirms those figures.
+"""
 
 from __future__ import annotations
 

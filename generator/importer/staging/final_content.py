@@ -25,6 +25,7 @@ from generator.read.tables.table_reader import TableReader
 from generator.read.tables.unpaid_rows import unanswered_rows
 
 Cells = frozenset[tuple[str, int]]
+# The line of a file's first record, below the header.
 FIRST_LINE = 2
 
 

@@ -1,6 +1,9 @@
 """Builds the line of publications.csv from a sheet's footer, and appends it.
 
 The *register* is a village's publications.csv. A *draft* is a parsed table that is not written yet.
+
+本期无 means "nothing to report in this period". ``entry_for`` fills these columns, in order: item, period,
+attempt, kind, preparer, reviewer, review date, first and last day of posting, location, and note.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Converts between a stored table, which may leave book and category empty, and rows that state them."""
+"""Converts between a stored table, which may leave book and category empty, and rows that state them.
+
+A *book* is an owner and an account. It is *unsaid* if the file leaves those cells empty, so that their
+values come from the earlier ledgers or from the defaults.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The result of reconciling a table (已核对 or not), with the figures to show the clerk.
+"""The result of reconciling a table (已核对, "checked", or not), with the figures to show the clerk.
 
 Amounts are *proved* when an independent figure confirms them. A *tally* is one TableSums.
 """

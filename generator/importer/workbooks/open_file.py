@@ -36,6 +36,7 @@ from generator.read.grids.cell_findings import CellFinding
 SIZE_LIMIT = 32 * 1024 * 1024
 SHEET_LIMIT = 60
 _SNIFFED_BYTES = 4096
+# The first bytes of the container that the old Office formats (xls, doc, ppt) share.
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _ZIP = b"PK\x03\x04"
 _FLAT_DOCUMENT = b'office:mimetype="application/vnd.oasis.opendocument.spreadsheet"'
@@ -275,6 +276,7 @@ def _repair_grid(grid: Grid, repaired: dict[str, str]) -> Grid:
 
 def _repair_text(text: str) -> str:
     """Return the Chinese text whose bytes were read as Western letters, or ""."""
+    # The Chinese characters and their punctuation begin at U+2E80.
     if text.isascii() or any(character >= "\u2e80" for character in text):
         return ""
     try:

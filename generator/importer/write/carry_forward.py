@@ -1,6 +1,10 @@
 """Recomputes the balances and sums that depend on changed tables.
 
 A figure *follows* when it is recomputed from its changed source.
+
+For example, if January's closing balance is corrected from 900 to 950, February's opening follows from 900
+to 950. To *close* a table is to keep its figures for the tables after it. A table's ``formers`` are its
+sources as they were in earlier versions.
 """
 
 from __future__ import annotations

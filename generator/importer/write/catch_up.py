@@ -1,4 +1,8 @@
-"""Carries balances into the tables that a correction made by hand has left behind."""
+"""Carries balances into the tables that a correction made by hand has left behind.
+
+For example, someone corrects an amount in January's file, and February's file still opens with the old
+balance.
+"""
 
 from __future__ import annotations
 

@@ -160,6 +160,7 @@ def _match_stored(
     is_own_file: bool,
 ) -> _StoredParties:
     """Match the ``lines`` of the private file, which belong to the ``old`` rows, with the ``new`` rows."""
+    # The payee is at position 0 of ``Parties``.
     carried, lost = _carried(lines, old, new, has_payees=0 in columns, is_own_file=is_own_file)
     # A name that the sheet replaces under a row's number is remembered, however much else of the row changed.
     numbered = {index: _within(parties, columns) for index, parties in _by_number(lines, old, new).items()}
@@ -196,6 +197,7 @@ def _warn_about_names(
     columns = _party_columns(table.draft)
     stayed = {place for parties in carried.values() for place, name in enumerate(parties) if name} - columns
     if columns and stayed:
+        # The parties' columns begin at position 4 of the header.
         table.report("sheet-parties-stayed", columns=join_list(HEADER[4 + place] for place in sorted(stayed)))
 
 
@@ -286,6 +288,7 @@ def _carried(
     carried, unfit = fit_lines(rest, new)
     lost = [line.parties for line in rest if line.line in unfit]
     numbered = {key.number: index for index, key in enumerate(new)}
+    # A key without its row number is the date, the summary and the amount.
     before, after = (Counter(key[1:] for key in keys) for keys in (old, new))
     was = _numbers_by_matter(old)
     now = _numbers_by_matter(new)

@@ -109,9 +109,11 @@ def _similar_neighbours(
 def _pair_like_entries(pairing: RowMatching, fields: Sequence[Field], *, has_parties: bool) -> None:
     """Pair a ledger's rows where parties and vouchers tell those of one day and summary apart."""
     all_columns = list(range(len(fields)))
+    # ``_comparable_rows`` appends these two cells to each row.
     parties = len(fields)
     payee = len(fields) + 1
     voucher = [position for position in all_columns if fields[position].role == "voucher"]
+    # The columns of the date and the summary.
     matter = [position for position in all_columns if fields[position].role in ("date", "lead")]
     text_columns = [position for position in all_columns if position not in voucher]
 

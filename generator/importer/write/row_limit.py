@@ -10,6 +10,7 @@ from generator.importer.recognise.parsed_table import ParsedTable
 from generator.read.formats.cells.header_names import is_serial
 from generator.read.grids.cell_findings import CellFinding
 
+# Finds the most digits that a schema's pattern allows: 3 in "[0-9]{1,3}".
 _NUMBERS_END = lazy_regex(r"\[0-9\]\{(?:[0-9]+,)?([0-9])\}$")
 
 

@@ -1,6 +1,8 @@
 """Finds the questions and citations in a village's public records that refer to the rows of one table.
 
 A reference remains after its row is removed, so that row's number must not be given to another row.
+
+A *thing* is a row that other records can cite by its key, such as a project or a contract.
 """
 
 from __future__ import annotations

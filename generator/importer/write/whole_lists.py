@@ -19,7 +19,8 @@ from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.title_dates import as_quoted
 
 ROWS_LOST = "sheet-rows-lost"
-# A clerk answers with --map 原有的行:words=不要了. The answer is not remembered.
+# A clerk answers with --map 原有的行:words=不要了 (existing rows: no longer wanted). The answer is not
+# remembered.
 _TOPIC = "原有的行"
 _DROP = "不要了"
 DROPPING = (_TOPIC, _DROP)

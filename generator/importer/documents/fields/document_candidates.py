@@ -30,7 +30,9 @@ from generator.read.formats.office.text_blocks import Paragraph
 from generator.read.tables.posts import ELECTED
 
 POST = "副主任|主任|妇女委员|委员|副?理事长|副?监事长|理事|监事"
+# An optional post, such as 副主任： (deputy head), and the rest of the line.
 _OF_POST = lazy_regex(rf"(?:(?:当选)?(?:村委会|村民委员会)?({POST})(?!会)(?:候选人)?\s*[:：]?\s*)?(.+)")
+# A name with its votes and perhaps the outcome: 周某甲得 320 票，反对 12 票，当选为主任.
 _CANDIDATE = lazy_regex(
     r"(?P<candidate>[\u4e00-\u9fff·]{2,4}?)(?:同志)?\s*[(（，,:：]?\s*"
     r"(?P<verb>(?:获得|[得获以])?(?:赞成票?)?|得票数?)[:：]?\s*(?P<votes>[0-9][0-9,]*)\s*票"
@@ -38,12 +40,14 @@ _CANDIDATE = lazy_regex(
     rf"(?:[，,(（\s]*(?:(?P<lost>(?:未能?|没有?|没能|不能)当选|落选)|(?P<won>当选)为?(?:村委会|村民委员会)?(?P<post>{POST})?)"
     r"(?=\W|$))?"
 )
+# Words that appear before a count but are not names, such as 弃权 (abstentions).
 _NO_NAME = lazy_regex(
     "票|反对|弃权|赞成|同意|有效|无效|收回|发出|其中|合计|其他|另选|分别|候选|当选|[均各共]$"
 )
 _VOTES_WON = lazy_regex(
     r"(?:[得获以]|得票数?[:：为]?|得赞成票?)\s*([0-9][0-9,]*)\s*[票张]|([0-9]+)\s*票\W*[未没有能]*[当落]选"
 )
+# The words that introduce a list of winners.
 _WINNERS = lazy_regex("当选(?:人员|人)?(?:名单|结果)?(?:公[布告])?如下|当选(?:人员)?名单")
 _FULL_NAME = lazy_regex(r"\b[A-Z][a-z]+ [A-Z][a-z]+")
 _ENGLISH_SIGNER = lazy_regex(r"(?i)[\w' ]{0,40}committee")

@@ -14,7 +14,11 @@ from generator.read.formats.cells.normalise_label import without_brackets
 
 
 def take_dates(reading: DocumentReading, signed: tuple[int, date] | None) -> None:
-    """Take a date from a clause that names its field: 自 2026 年 12 月 10 日起施行."""
+    """Take a date from a clause that names its field: 自 2026 年 12 月 10 日起施行.
+
+    ``signed`` is the block index and the date of the sign-off. If no clause names the document's own date
+    (``main``) and the text has only one other date, that date is used, with a warning.
+    """
     columns = [column for column in reading.item.schema.fields if column.type == "date"]
     columns = [column for column in columns if column.name != ISSUED]
     main = reading.item.schema.name_of("date")

@@ -1,4 +1,8 @@
-"""Takes the title, number, issuer and date from a text's masthead and sign-off."""
+"""Takes the title, number, issuer and date from a text's masthead and sign-off.
+
+The *masthead* is the letterhead, document number (文号) and title at the top. The *sign-off* is the issuer
+and date at the end.
+"""
 
 from __future__ import annotations
 

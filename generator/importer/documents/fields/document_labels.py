@@ -29,6 +29,7 @@ from generator.read.formats.office.text_blocks import Paragraph
 _LABELLED = lazy_regex(r"([^:：，。；\s]{1,14}|\w\s+\w)\s*[:：]\s*(.+)", re.DOTALL)
 # Where the next label of a line begins. A label has no digits: 9:30 is a time.
 _NEXT = lazy_regex(r"[\s;；，,]+(?=[^\W\d]{1,8}\s*[:：])|(?<=\w)(?=记录[人员]?[:：])")
+# A weekday or a time that may follow a date, such as 星期三上午9:30.
 _CLOCK = lazy_regex(r"(?:星期.|周.|[上中下]午|晚上?|[0-9时点分半整至:：()（）\s。-])*")
 
 

@@ -1,4 +1,8 @@
-"""Takes the candidates from a table inside a document's text, with the reader of committed tallies."""
+"""Takes the candidates from a table inside a document's text, with the reader of committed tallies.
+
+A *tally* is an election's result, with a row for each candidate. It is *committed* if it is put directly
+into the records, without an import.
+"""
 
 from __future__ import annotations
 

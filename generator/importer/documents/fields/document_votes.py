@@ -34,6 +34,8 @@ _WORDS = {
 # Only these words may come between a label and its count: 同意由张某等3人办理 is not a vote.
 _BETWEEN = "(?:的|[村居选]民|代表|党员|成员|会议?|人员|副?主任|委员|选?票|[人户总数共计有为是、]){0,8}"
 _COUNT = r"[0-9]{1,3}(?:[,，\s][0-9]{3})+|[0-9]+|[零一二两三四五六七八九十百千]+"
+# A count without a unit such as 人 or 票. It must not be a percentage, an estimate or part of a longer
+# number.
 _BARE = r"(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?![0-9A-Za-z%余多]|[.,，\s][0-9])"
 # What looks like a count, whether or not it can be read: 8l2, 十几, 800余.
 _ROUGH = r"[0-9零一二两三四五六七八九十百千][0-9A-Za-z.\s零一二两三四五六七八九十百千]{0,8}\w??"
@@ -43,6 +45,7 @@ _FAILED = lazy_regex("(?:未|没有?|不)(?:能|予以?|获得?|被|有){0,2}(?:
 # 通过 also means "by means of", but not at the end of a clause or behind a word of voting.
 _PASSED = lazy_regex(r"通过(?=[，。；,;）)\s]|$)|(?:表决|审议|一致|全票|举手|鼓掌)通过")
 _UNANIMOUS = lazy_regex("(?:一致|全票|全体|全部)(?:表决|举手)?(?:通过|同意|赞成)|无异议")
+# The start of a numbered motion: 议题一 or （2）.
 _MOTION = lazy_regex(
     r"(?:议题|议案|事项)\s*[一二三四五六七八九十\d]|[(（]?[一二三四五六七八九十\d]{1,2}[、.．)）](?!\d)"
 )
@@ -294,6 +297,7 @@ def several_votes() -> str:
     )
 
 
+# Returns whether a count is quoted from another meeting or election.
 def _is_cited(reading: DocumentReading, hit: CountMention, day: date | None) -> bool:
     before = words_before(reading, hit.place, hit.start)
     sentence = re.split("[。；;]", before)[-1]
@@ -322,6 +326,7 @@ def _vote_doubt(
         has_all_counts = None not in (yes, no, abstained)
         if cast > present or (cast < present and has_all_counts):
             return _("the votes do not add up to the {present} present").format(present=present)
+    # The stated outcome is compared with a majority of those present.
     is_contrary = bool(outcomes) and yes is not None and present and outcomes[0] != (yes * 2 > present)
     has_dissent = no or abstained
     if is_contrary or (is_unanimous and has_dissent):

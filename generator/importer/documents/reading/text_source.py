@@ -50,6 +50,7 @@ def read_source(name: str, content: bytes, sheet: str = "") -> tuple[Block, ...]
                 "No text can be read in “{name}”. Copy the text and paste it, or fill in field by field."
             ).format(name=name)
         )
+    # The text in each encoding that it may have.
     possible = readings(content)
     if len(possible) != 1:
         finding = encoding_finding(content, name)

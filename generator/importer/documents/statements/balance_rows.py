@@ -1,4 +1,8 @@
-"""Parses a balance sheet (资产负债表) into three tables, and checks its subtotals."""
+"""Parses a balance sheet (资产负债表) into three tables, and checks its subtotals.
+
+The tables are assets (资产), liabilities (负债) and equity (所有者权益). A row that begins with 减 ("less")
+is deducted. One that begins with 其中 ("of which") is part of an earlier row, and is not added.
+"""
 
 from __future__ import annotations
 
@@ -48,6 +52,7 @@ def take_balance(reading: DocumentReading, rows: Sequence[StatementRow], closing
     section: list[StatementRow] = []
     for row in rows:
         if _BOTH.fullmatch(row.label):
+            # Liabilities plus equity.
             _check(reading, row, totals[1:])
         elif len(totals) == len(_SECTIONS):
             if any(row.amounts.values()):

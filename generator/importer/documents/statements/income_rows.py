@@ -1,4 +1,8 @@
-"""Parses an income statement (收益及收益分配表), and checks its computed lines."""
+"""Parses an income statement (收益及收益分配表), and checks its computed lines.
+
+A *line* is an entry of the prescribed form, such as 净收益 (net earnings). An *interim* statement covers
+part of a year.
+"""
 
 from __future__ import annotations
 
@@ -41,6 +45,7 @@ _TOTALS = {
     "净收益": ("净收益",),
 }
 _INTERIM_LIST = "收益"
+# For each column of an interim statement: its name in the list, and the prefix of its total fields.
 _COLUMNS = {PERIOD: ("本期数", "本期"), YEAR: ("本年累计", "本年累计")}
 
 

@@ -21,6 +21,8 @@ from generator.read.formats.cells.normalise_label import normalise_label, withou
 from generator.read.formats.cells.units import money_factor, unit_of_heading
 from generator.read.formats.office.text_blocks import row_text
 
+# The kinds of amount column: end of period, start of year, start of period, year to date, this period, and
+# an earlier year or period.
 CLOSING = "closing"
 OPENING = "opening"
 BEGINNING = "beginning"
@@ -42,6 +44,7 @@ _HEADINGS = {
     YEAR: "(?:本年度?(?:累计|实际)?|累计)(?:金额|数|发生额)?",
     PERIOD: "本(?:期|季|季度|月)(?:金额|数|发生额)?|金额",
 }
+# Splits a label such as 二、减：管理费用 into its prefix ("plus", "less" or "of which") and its name.
 _PREFIX = lazy_regex(
     r"(?:[一二三四五六七八九十]+[、.]|\d+[、.)]|\([一二三四五六七八九十\d]+\))?(?:(加|减|其中):?)?(.*)"
 )
@@ -156,5 +159,6 @@ def _row(
             doubt(reading, index, _("One cell has no readable label or amount"))
             continue
         yuan = amount.number * (1 if amount.has_unit else side.factors[column] or factor)
+        # Adding 0 turns -0.00 into 0.00.
         amounts[kind] = yuan.quantize(_FEN, ROUND_HALF_UP) + 0
     return StatementRow(index, label, prefix, amounts, texts.get(_REMARK, "")) if label else None

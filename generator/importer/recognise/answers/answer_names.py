@@ -14,6 +14,7 @@ from generator.read.formats.cells.header_names import PARTY_COLUMNS, SINGLE_AMOU
 from generator.read.formats.cells.row_words import ANSWERS
 from generator.subjects.finance.citations import ENGLISH_WORDS
 
+# Row, title, heading, spelling, hidden column, link, resolution and welfare list.
 _OWN_TOPICS = ("行", "标题", "表头", "写法", "隐藏的列", "关联", "决议", "救助名单")
 _OWN_ANSWERS = (*ANSWERS, "照收", "无", "公示")
 _JOINER = ":"

@@ -27,10 +27,12 @@ _MU_PER_UNIT = {
 }
 _UNIT = "平方公里|平方米|平米|平方|[hk]?m2|公顷|万?亩"
 _UNITS = lazy_regex(rf"(?<![0-9/每])(?<!平方)(?:{_UNIT})")
+# A statement of the unit, such as 单位:公顷 or (亩). In 填报单位, 单位 means the reporting office.
 _UNIT_DECLARATION = lazy_regex(
     rf"(?<![制报填工算])单位[^。;]{{0,24}}|\((?:{_UNIT})\)|[以按](?:{_UNIT})[计为填]|面积[均都]?[为是:](?:{_UNIT})"
 )
 _UNIT_CELL = lazy_regex(rf"\(?(?:面积)?(?:单位)?[:为是按以]?({_UNIT})计?\)?")
+# 3亩5分2厘 is 3.52 mu.
 _MU_AND_FEN = lazy_regex("([0-9]+)亩([0-9])分(?:([0-9])厘)?")
 # A row with more cells than this is an entry.
 _NOTE_CELLS = 2

@@ -1,4 +1,7 @@
-"""The importer's proposals for the columns that their headings leave open; the clerk sees each of them."""
+"""The importer's proposals for the columns that their headings leave open; the clerk sees each of them.
+
+Here ``draft`` is the column mapping in progress. *Rivals* are columns that match the same field.
+"""
 
 from __future__ import annotations
 

@@ -25,6 +25,7 @@ _CENT = Decimal("0.01")
 _ROUNDING_STEPS = (Decimal(1), Decimal("0.1"))
 # Every choice of terms and signs is tried, so only the nearest columns take part.
 _MAX_TERMS = 8
+# Words for one part of the year's payments, such as 3月 (March) or 早稻 (early rice).
 _INSTALMENT = lazy_regex("[0-9一二三四五六七八九十]+(?:月|季|批|次|期)|[上下]半年|[早中晚]稻|[春夏秋冬]")
 
 

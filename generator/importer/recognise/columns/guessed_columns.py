@@ -36,14 +36,18 @@ from generator.read.grids.heading.header_rows import HeadingLabel
 _FILLER_WORDS = lazy_regex(
     "(?:已|共|总|[合小共]计|金额|[数额款值价的]|工程|项目|资产|资源|合同|本[年季期次]度?|实际|面积|补[贴助]|资金|[年期]末|账面)*"
 )
+# Words that make a figure a remainder, a part or a rate, such as 未 (not yet) or 每 (per).
 _PARTIAL_OR_RATE = lazy_regex("未|余|剩|差|单|每|元/|均|其中|自筹|自付|销售|上限|最[高低]|标准")
 _NUMERIC_WORDS = lazy_regex("[合小总共]计|[数额款费]$|面积|人口")
+# Words for money that a person is paid, such as 补 (subsidy) or 救助 (relief).
 _BENEFIT = lazy_regex(
     "[补贴]|[合小]计|[救资]助|奖|发|保障|低保|供养|[领兑拨赔]|分[红配]|工资|抚恤|慰问|享受|[打付]款|到[账帐户]|实"
     "|(?i:(?<!un)paid|subsidy|grant|allowance|received)"
 )
+# A short Chinese name, or a masked one such as 张某, that does not end like a place.
 _NAME = lazy_regex(rf"(?:[{SURNAMES}]\D{{1,2}}|\D+[某*·]\D*)(?<![组队村屯寨庄])")
 _PERSON = lazy_regex("(?:[人户主者农民员方手]|[姓户]名|名字|主体|对象|(?i:name|[^b]er|ee|ant))$")
+# The headings of who collected the money, and of somebody who acts for the recipient.
 _PAYEE = ("收款", "领款")
 _PROXY = ("代", "监护", "联系")
 _COUNT = lazy_regex("面积|人口|[亩数量]")

@@ -35,6 +35,7 @@ def village_column(draft: BlockDraft) -> int | None:
         has_others = any(villages and table_village not in villages for villages in named.values())
         are_villages = all(villages or directory.is_like_village(text) for text, villages in named.items())
         is_headed = "村" in label.text or "社区" in label.text
+        # Whether the column can be used to file each row under its own village.
         may_route = (
             are_villages and label not in address_labels and (table_village is None or has_table_village)
         )

@@ -1,4 +1,8 @@
-"""Takes payee, handler and approver from those columns of a ledger that no field has taken."""
+"""Takes payee, handler and approver from those columns of a ledger that no field has taken.
+
+A *party* is the part that a person has in an entry, such as payee or approver. The names are stored in a
+private file, not in the public table.
+"""
 
 from __future__ import annotations
 

@@ -27,7 +27,9 @@ from generator.read.grids.heading.header_rows import HeadingLabel
 
 MONTHLY_ROLL = "sheet-monthly-roll"
 _STATED_RATE = lazy_regex("单位:?万?元([/每].{1,6})")
+# A unit in brackets that is not yuan, such as (斤) or (美元).
 _IN_KIND = lazy_regex(r"\([^()]*?(公?斤|千克|[吨担袋桶升株只件]|稻谷|[美港欧日]币|积分)")
+# Words that say a rent is not for one year, such as 一次性 (lump sum) or 每月 (monthly).
 _NOT_YEARLY = lazy_regex(
     "一次性|一次[付交缴]|趸[交缴]|总[额价]|总(?:租金|承包)|[每按/][月季]|[月季][付租]|(?<![上下])半年|^(?:月度?|季度?)$"
     "|(?<![0-9〇零二])(?:[两二三四五六七八九十2-9]|[1-9][0-9])年(?:一[付交缴]|共|合计|的?(?:租金|承包[费金款]))"
@@ -35,13 +37,16 @@ _NOT_YEARLY = lazy_regex(
 _YEARLY = lazy_regex("[每按/]年|(?<![半两二三四五六七八九十0-9])年[付租]|当年|本年|押金|保证金")
 _BY_YEAR = lazy_regex("[每按/]年|一年一|(?<![半两二三四五六七八九十0-9])年[付租交缴]")
 _YEARS = lazy_regex("(?<![0-9])(?:[2-9两二三四五六七八九十]|[1-9][0-9])年")
+# A price per square metre, hectare, mu, room or machine.
 _BY_SIZE = lazy_regex("(?:[/每按]|元一)(平方米|平米|公顷|[亩间台])")
 _PRICE = lazy_regex(r"(?:(?<=[亩米间台年])|(?=[0-9.]+(?:元|/)))([0-9]+(?:\.[0-9]+)?)(?![0-9年月%])")
 _OF_THE_YEAR = lazy_regex("[本当]年|年度|[0-9]年")
+# A remark that some of a debt was repaid, such as 已还.
 _REPAID = lazy_regex(
     "已经?[归偿]?[还付收交缴]|(?<![未没不])[还结付]清|还了"
     "|(?<![未没不应拟定划期年前将需须])(?:[归偿]还|还[本款]|收回)(?=[^,;。]{0,4}[0-9])"
 )
+# Words that make a heading the amount still owed, as in 余额 or 尚欠.
 _REMAINS = lazy_regex("余|尚|未|末|现")
 
 

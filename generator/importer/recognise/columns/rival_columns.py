@@ -40,9 +40,11 @@ from generator.read.grids.heading.header_rows import HeadingLabel
 _WAY_OF_PAYING = lazy_regex(
     "(?:网银|跨行|行内|超网|电子|手机)?(?:转[存支账入出]|汇[入出款兑]|[来往]账|现[存支]|代[发付扣收])"
 )
+# The heading of a total or of a subsidy, such as 合计 or 补贴金额.
 _SUM_PAID = lazy_regex(
     r"(?:.*[合小总共]计|总[金]?额|总数|.*(?:[补津]贴|补[助偿]|奖补|发放).*)(?:金额)?(?:\(.*\))?"
 )
+# Removing these endings leaves what a column is about: 水稻面积 and 水稻补贴 both give 水稻 (rice).
 _MEASURED = lazy_regex("(?:种植|补贴|补助|面积|亩数|数量|标准|金额|资金)+$")
 
 

@@ -21,6 +21,7 @@ PAY_WORDS = ("工资", "报酬", "绩效", "薪酬", "薪金", "津贴", "奖金
 _GENERAL = frozenset((*PAY_WORDS, "补贴", "补助", "劳务费", "人工费", "用工", "务工", "餐费", "伙食"))
 # Officials' pay and hospitality: an overstated total in these categories would suggest misconduct.
 _SENSITIVE = lazy_regex("干部|误工|报酬|招待|接待")
+# An office together with a word for pay, in either order: 村主任工资 or 工资-村干部.
 _CADRE_PAY = lazy_regex(
     "(?:干部|书记(?!员)|支书|主任|村长|[两三]委|村委(?!会)|支委|委员|组长|社长|文书|会计|出纳|报账员|[三四五]职|专干)"
     ".{0,16}(?:工资|报酬|绩效|薪|津贴|补贴|奖金)"

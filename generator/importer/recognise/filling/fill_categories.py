@@ -2,6 +2,10 @@
 
 ``reading`` holds the parsed rows of a table. A side is "income" or "expense"; the role ``lead`` is the
 transaction's summary. A counter account is the bookkeeping account (科目) that the sheet names for it.
+
+A *nature* is a category of money that is only borrowed or passed on. A *wording* is a summary without its
+numbers and dates, under which an answer is saved. A category is the sheet's *own word* if it is not one of
+the schema's.
 """
 
 from __future__ import annotations

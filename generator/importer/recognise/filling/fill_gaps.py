@@ -41,6 +41,7 @@ from generator.read.grids.rows.group_names import group_in_titles
 from generator.read.grids.schema_roles import opening_words
 from generator.read.grids.titles.sheet_book import Spellings, titled_name, values_by_spelling
 
+# The prefix of the topic under which answers about titles are saved; see ``saved_answers``.
 _TITLES = "标题:"
 _COLUMN_QUESTIONS = ("sheet-heading-unknown", "sheet-amount-meaning")
 _CASH = "现金"

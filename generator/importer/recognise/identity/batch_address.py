@@ -1,6 +1,9 @@
 """Decides the item and slug of a batch. A stored list keeps both.
 
 A *draft* is a parsed table that is not written yet.
+
+A *batch* is one round of payments under a *scheme*, such as a grain subsidy. Its *address* is its item and
+its slug, which is the part of the file's name after the period.
 """
 
 from __future__ import annotations

@@ -20,6 +20,7 @@ from generator.read.grids.heading.header_rows import Heading, HeadingLabel, head
 _SUBSIDY = lazy_regex("..+(?:补贴|津贴|补助|直补)(?:资?金|款|金额)?")
 _MONEY = ("income", "expense", "balance")
 _OUTLINE = r"(?:\(?[一二三四五六七八九十0-9]{1,2}[、.)])?"
+# The labels of total income and total expense, such as 一、本月收入合计.
 _SUMS = [
     re.compile(rf"{_OUTLINE}(?:本[月期季]度?)?(?:总|各项)?{side}(?:[合总小]计|总额)?:?")
     for side in ("收入", "支出")

@@ -31,6 +31,7 @@ def own_words(draft: ParsedTable, workbook: Workbook, folders: int) -> OwnWords:
     """
     grid = next(grid for grid in workbook.grids if grid.name == draft.sheet)
     if draft.names:
+        # The two names before the folders are those of the sheet and the file.
         titles = draft.names[: -2 - folders]
     else:  # it says 本期无, and has no table
         titles = tuple(cell.text for row in grid.rows for cell in row if cell.text)

@@ -16,6 +16,7 @@ from generator.read.formats.cells.title_dates import DateMentions, find_dates
 
 _YEAR = "(?:19|20)[0-9]{2}"
 _TO = "[-—–~至到]"
+# A range of years (2022-2024), and a range of months without a year (1-6月).
 _YEARS = re.compile(rf"(?<![0-9])({_YEAR})(?:年度?)?{_TO}({_YEAR})(?![0-9]|[年./-][0-9])(?:年度?)?")
 _MONTHS = re.compile(rf"(?<![0-9年])([0-9]{{1,2}})月?份?{_TO}([0-9]{{1,2}})月份?(?![0-9])")
 _SPELLINGS = (
@@ -121,6 +122,7 @@ def read_part(name: str, index: CountyIndex) -> PathPart:
     if "全年" in text:
         months.update(range(1, 13))
     for subperiod in dates.parts:
+        # Any year will do, because only the months are used.
         period = Period.parse(f"2000{subperiod}")
         months.update(period.months)
     ranges += [(year, year) for year in dates.years]

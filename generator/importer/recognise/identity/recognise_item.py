@@ -91,6 +91,7 @@ def _by_headings(
     county_index: CountyIndex, fitting: Sequence[tuple[int, Heading, str]]
 ) -> tuple[str, str] | None:
     """Return the item that the headings alone identify, or None."""
+    # One item matches more columns than any other.
     is_sole = bool(fitting) and (len(fitting) == 1 or fitting[0][0] > fitting[1][0])
     if is_sole and fitting[0][0] >= _MIN_MATCHES and _is_mostly_known(county_index, fitting[0]):
         return fitting[0][2], ""

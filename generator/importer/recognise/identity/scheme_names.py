@@ -1,4 +1,8 @@
-"""Finds the name of a scheme in a title or a file's name, and the item whose list it is."""
+"""Finds the name of a scheme in a title or a file's name, and the item whose list it is.
+
+A *scheme* is one payment programme, such as a grain subsidy. An item has ``open_schemes`` if it also
+accepts schemes that its schema does not list.
+"""
 
 from __future__ import annotations
 
@@ -99,6 +103,7 @@ def list_of_other_item(
     return None
 
 
+# Returns what remains of a text without places, times and the words that any scheme's name may have.
 def _particular(text: str, item: DisclosureItem, index: CountyIndex, known: Iterable[str] = ()) -> str:
     general = item.open_schemes.general if item.open_schemes else ()
     return without_words(read_part(text, index).unknown(()), (*general, *known))

@@ -42,13 +42,16 @@ from generator.read.grids.heading.split_tables import SheetTable
 from generator.read.grids.titles.sheet_texts import SheetText, Where
 from generator.read.grids.titles.table_texts import table_texts
 
+# A village as it signs a sheet, such as 石桥村村民委员会(盖章). Group 1 is its name.
 _SIGNER = lazy_regex(
     r"([\u4e00-\u9fff]{2,9}?(?:村|社区))(?:[村居]?民?委员?会|(?:股份)?经济合作社)?(?:\(.*\))?"
 )
+# Words that show a signature: a committee, a cooperative or an official seal (章).
 _SEALED = lazy_regex("民委员会|村村委会|合作社|章")
 _SCHEME = lazy_regex(rf"[\u4e00-\u9fff]*?(?:{PAYMENT})")
 _SUBJECT = lazy_regex(rf"[\u4e00-\u9fff]*?(?:{PAYMENT}|{OF_A_LIST})")
 _PLACES = lazy_regex("^.*(?:县|镇|乡|街道|(?<!农)村|社区|组)")
+# A date cell that has at most a day of the month, such as 15日.
 _DAY_ALONE = lazy_regex(r"\D*(?:\d{1,2}\D*)?")
 _SO_FAR = lazy_regex("截[至止]")
 _OF_ANY_LIST = ("补贴津贴补助救助", "资金", "人员", "对象", "农户", "关于", "领取", "享受")

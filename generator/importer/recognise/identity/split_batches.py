@@ -204,6 +204,7 @@ def _is_yearly(draft: ParsedTable) -> bool:
 def _repeats_persons(draft: ParsedTable) -> bool:
     """Return whether so many names are repeated that the list must hold several rounds of payment."""
     person = draft.item.schema.name_of("person") or ""
+    # At least a quarter of the rows repeat a name.
     return 4 * len({record.cells.get(person) for record in draft.records}) <= 3 * len(draft.records)
 
 

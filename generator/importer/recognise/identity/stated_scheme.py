@@ -1,4 +1,8 @@
-"""Takes the scheme of a list, such as its subsidy, from the column, title or name that states it."""
+"""Takes the scheme of a list, such as its subsidy, from the column, title or name that states it.
+
+A scheme that the schema does not list has its name encoded in its slug, and ``spelt_name`` decodes it. A
+*plain* slug is not encoded.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,7 @@
 """Checks that each transaction's date matches the month section in which the sheet lists it.
 
-A divider is a row with a total or a balance between transactions. A side is income or expense.
+A divider is a row with a total or a balance between transactions. A side is income or expense. A month is
+written as "2026-03", so ``month[5:]`` is its number.
 """
 
 from __future__ import annotations

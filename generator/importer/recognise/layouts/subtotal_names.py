@@ -1,4 +1,7 @@
-"""Copies the value in a subtotal's label (现金小计, 二组小计) to the rows that it sums."""
+"""Copies the value in a subtotal's label (现金小计, 二组小计) to the rows that it sums.
+
+For example, the rows that 二组小计 (subtotal of Group 2) adds up are given the group 二组.
+"""
 
 from __future__ import annotations
 

@@ -15,6 +15,7 @@ from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.columns.section_labels import SIDES
 from generator.read.grids.row_data.row_records import Record
 
+# Two kinds (loan, other claim) and three columns (other party, kind, tenant) of the schemas.
 _LOAN = "借款"
 _OTHER_CLAIM = "其他债权"
 _OTHER_PARTY = "对方"
@@ -26,6 +27,7 @@ _SIDE = re.compile("(债权|债务)([人方户]|单位)?")
 _OTHER_SIDE = {"债权": "债务", "债务": "债权"}
 _DIRECTION_HEADING = re.compile("方向|借.?贷|债权.?债务|应收.?应付|性质")
 _ANY_HEADING = re.compile("")
+# Words that say the village lent the money, such as 借出 or 向本村借.
 _LENT = re.compile(
     "借给(?!本?村(?!民)|集体)|借出|出借|[借预]支|借走|[欠借]用?本?村(?!民)|[向从找]本?村(?!民).{0,3}借"
 )
@@ -33,6 +35,7 @@ _PARTY = re.compile("(?:欠款|借款|债务|债权|出借|贷款)[人户方]")
 _DEBTOR = re.compile("^(?:欠款|借款|债务)[人户方]$")
 _CREDITOR = re.compile("^(?:债权|借出|出借)")
 _OWING = re.compile("^(?:债务|借入|欠款|借款)[人户方单]")
+# The words of a column of directions; True means a claim.
 _DIRECTIONS = {
     **dict.fromkeys(("借", "借方", "借出", "应收", "债权"), True),
     **dict.fromkeys(("贷", "贷方", "借入", "应付", "债务"), False),

@@ -17,6 +17,7 @@ from generator.read.grids.heading.header_rows import HeadingLabel
 from generator.read.grids.row_data.row_records import Record
 
 _COUNT = "[0-9一二两三四五六七八九十百]+"
+# A name that stands for several households: 张某等3户 (Zhang and others), or 全组 (the whole group).
 _MANY = lazy_regex(
     rf"..等(?:{_COUNT}[户人名家]?|农?户|人)?\)?$|(?<![0-9一])(?!1户|一户){_COUNT}户\)?$|^(?:全[村组]|其[他余它]|各农?户)"
 )
@@ -30,6 +31,7 @@ _BETWEEN_NAMES = lazy_regex(
 _REMARK_HEADING = re.compile("备注|说明")
 _SAYS_SEVERAL = lazy_regex("(?<!第)(?:[两二三四五六七八九2-9]|[1-9][0-9])户|同一?户|一家人")
 _GROUP = lazy_regex(rf"(?:.*村)?第?{_COUNT}[社队]|.+(?:组|生产队)")
+# Names of the collective, of an institution, or of land that nobody holds, such as 机动地.
 _COLLECTIVE = lazy_regex(
     "集体|[村居]民?委|[村组]部$|本[村组]|经济(?:合作|联合)?社|经联社|机动[地田]|公[用共有]|未[分确承发]|^无主|待定"
     "|^.{3,}村$|社区$|^村|林场$|[小中]学$|[养敬]老院$"
@@ -41,6 +43,7 @@ _KINSHIP_HEADING = re.compile("关系|称谓|成员身份")
 # These headings are about who fetched the money or looks after the person, not about the row's own person.
 _PROXY_HEADING = lazy_regex("代|领[取款]|监护|联系|照料|干部|持卡|开户")
 _KIN = lazy_regex("配偶|[夫妻子女儿媳婿孙父母兄弟姐妹]|成员|家属")
+# The headings of numbers that tell namesakes apart: ID, account or household number.
 _IDENTIFIES = re.compile("身份证|证件号|[账帐卡折]号|一[卡折]通|户号|户编[号码]")
 _MASKED = lazy_regex("[*×]|某$")
 # These are paid to a person, whoever heads the household.

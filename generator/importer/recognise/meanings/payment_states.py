@@ -34,6 +34,8 @@ from generator.read.grids.columns.state_words import (
 from generator.read.grids.heading.header_rows import HeadingLabel
 
 _FIGURE = r"([0-9]+(?:\.[0-9]+)?)"
+# Amounts in a remark: 实发400元 (actually paid), 每月150元 (per month) and, in ``_SUM``, 共400元 (in
+# total).
 _PAID = lazy_regex(rf"实际?[发付领]放?:?{_FIGURE}(?:元|$|[,;。)](?![0-9]))")
 _MONTHLY = lazy_regex(rf"(?:每人?月|月标准):?{_FIGURE}元?|{_FIGURE}元?/(?:人[/·.]?)?月")
 _EACH_MONTH = lazy_regex("(?:每月|/月|月标准)(?![^,;。]*[0-9])")

@@ -25,16 +25,19 @@ _ENDED = lazy_regex(
     rf"(?:^|[,;。(]|[年月日])((?:已经?)?(?:全部|提前)?(?:{DISPOSED}|卖[掉出给]|拆除|[丢灭]失|被盗|划[转拨]给)"
     r"|已经?(?:全部)?(?:[还收]清|收回|调出|征[收用]|被征))(?![^,;。]*[0-9](?:元|万|台|亩))"
 )
+# A debt was repaid or waived (已还, 减免), unless the remark also matches ``_PARTIAL`` (部分, 一半).
 _NO_LONGER_OWED = lazy_regex(
     "(已经?(?:全[部额])?[归偿支]?[还付收交缴结免核抵]|[还付结两]清|[付收]讫|放弃|不[用再需必][还付交要]|[豁减]免|免[除去])"
 )
 _PARTIAL = lazy_regex("[0-9](?:元|万|千|$|[,;。)])|部分|一半|息|[余剩尚]|[未没拟待应]|前|计划")
+# The start of a remark that explains the row's figure: 此为… or 金额系… ("the amount is …").
 _POINTS_AT_FIGURE = lazy_regex(
     "(?:^|[,;。(])((?:此|该|所[填列]|表[中内列])?(?:数[额字据]?|金额|面积|租金)[均都]?[为系是指]|此[为系是])"
 )
 _COUNTED_OTHERWISE = lazy_regex(
     "半年|[0-9两二三四五六七八九十]个?[年月季]|[每单全]|月|季|累计|[万千美港][元币]|预[计算估]|[估暂]|[应欠]"
 )
+# A rent for another time than one year, with its figure if there is one: 半年租金6000.
 _RENT_OF_SPAN = lazy_regex(
     "((?:(?<![上下])半年|(?<![0-9〇零二])(?:[两二三四五六七八九十2-9]|[1-9][0-9])个?[年月]|(?<![0-9一二三四])(?:每?月|每?季度?))"
     "(?:的?(?:租金?|承包[费金款])|共计?|合计|总[额价共])):?([0-9.]*)(?![付交缴收])"
@@ -43,6 +46,7 @@ _MONEY = lazy_regex(
     r"(?:(?<=[付欠收还发退扣余剩了])|(?<![0-9.])(?=[0-9.]+[万千元块]))([0-9]+(?:\.[0-9]+)?)([万千]?)(?:元|块)?"
     r"(?![0-9.]*[年月日号户人个笔次期季批亩台斤吨%瓦米方])"
 )
+# Words before a sum that make it a part or something else, such as 含 (including) or 押金 (deposit).
 _INCLUDED = lazy_regex("(?:(?<!不)含|包括|其中|已扣|押金|保证金|利息|全年|最[大小多少高低])[^,;。]*$")
 _REMAINDER = lazy_regex("[余尚剩末]|[还仍下]欠|未[还付收]")
 _RATE = lazy_regex("[每/×*]|[月年]租|标准|单价|按")
