@@ -2,6 +2,9 @@
 
 ``TableChange.entered`` holds the edits made by hand, and its ``effects`` the resulting changes of balances. A
 document's "head" is the single fields of a YAML file, as opposed to its tables.
+
+A "factor" converts a column's unit to yuan, such as 10,000 for 万元. A column with the role "standard"
+holds a rate, such as yuan per mu of land. For a balance's ``series``, see ``rows.balance_changes``.
 """
 
 from __future__ import annotations
@@ -24,7 +27,9 @@ from generator.read.formats.cells.numerals import ANY_FIGURE
 from generator.read.formats.cells.units import amounts_in_words, money_factor
 from generator.read.record_path import RecordPath
 
+# A year or a month in Chinese text, such as 2026年 or 5月.
 _WHEN = lazy_regex(r"(?<![\d.,])(?:20\d\d ?年|(?:1[0-2]|0?[1-9]) ?月)")
+# Mu (a fifteenth of a hectare) and square metres.
 _AREA_UNITS = ("亩", "平方米")
 
 
@@ -87,6 +92,7 @@ def changes_measures(item: DisclosureItem, tables: Iterable[TableChange]) -> boo
     """Return whether an area, a quantity or a rate changed. Filling in an empty cell does not count."""
     names = {field.name for field in item.all_fields if field.unit in _AREA_UNITS}
     if _factors(item.all_fields):
+        # 数量 is the heading "Quantity".
         roles = ("quantity", "measure", "standard")
         names |= {field.name for field in item.all_fields if field.role in roles or field.name == "数量"}
     rows = (changed_cells(row, table) for table in tables for row in table.entered.changed)

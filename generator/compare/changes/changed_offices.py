@@ -21,6 +21,7 @@ def with_offices(
     """Yield each change of one item's elections that by itself alters who is in office."""
     versions = before.of_item(changes[0].subject.name)
     edits = [change for change in changes if change.before and change.causes]
+    # The edits are applied one at a time, so that each is credited only with its own effect.
     old = _holders(versions, before) if edits else None
     for change in edits:
         later = [

@@ -1,4 +1,8 @@
-"""Finds what changed in village rules beyond the words of their articles."""
+"""Finds what changed in village rules beyond the words of their articles.
+
+There are two such changes. A clause may move under another one, for example from "Allowed" to "Forbidden". Or
+another edition may come into force, for example because the newest one was withdrawn.
+"""
 
 from __future__ import annotations
 
@@ -81,6 +85,7 @@ def _reworded_parents(former: _Places, later: _Places) -> set[tuple[str, str]]:
     new = dict.fromkeys(_key(place.parent) for places in later.values() for place in places)
     gone = [key for key in old if key not in new and key not in later]
     arrived = [key for key in new if key not in old and key not in former]
+    # If as many parents disappeared as appeared, pair them in order. Otherwise any pair is possible.
     return set(zip(gone, arrived, strict=True) if len(gone) == len(arrived) else product(gone, arrived))
 
 

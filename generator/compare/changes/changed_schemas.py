@@ -70,6 +70,7 @@ def refusal(
 def adds_or_drops_column(old: RecordVersion, new: RecordVersion) -> bool:
     """Return whether either version's schema has a column that the other's lacks."""
     parts = {*old.readable_tables, *new.readable_tables}
+    # Either half of a ``_Column`` is None if that schema lacks the column.
     return any(None in column for part in parts for column in _columns(old, new, part))
 
 

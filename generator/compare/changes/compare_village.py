@@ -3,6 +3,9 @@
 It compares each file (``rows``), pairs rows and books across files (``books``), compares the schemas, asks
 the subjects' models what the changes mean, counts the amount, and masks what no report may quote
 (``disclosure``). A record that does not differ is read only if a change depends on it.
+
+A "meaning" is a change that the edited cells do not show, such as a new office holder (see ``meanings``). The
+"models" are the classes in ``generator.subjects``, which interpret ledgers, elections and rules.
 """
 
 from __future__ import annotations

@@ -1,4 +1,9 @@
-"""Compares what counts as income and spending, which words.csv and the mappings decide."""
+"""Compares what counts as income and spending, which words.csv and the mappings decide.
+
+words.csv assigns a village's own categories to standard ones, and a mapping in mappings.yaml says what a
+file's columns mean. If a category is reassigned from income to loans, the total income falls although no
+ledger was edited.
+"""
 
 from __future__ import annotations
 
@@ -93,6 +98,7 @@ def _reclassified(old: Resource, new: Resource, edited: Mapping[int, Decimal]) -
     )
     factor = money_factor(unit_of(new)) or ZERO
     moved = ZERO
+    # These are the entries that count as income or spending in only one of the two.
     for index, amount in old_entries ^ new_entries:
         counted = edited.get(new.table.lines[index], ZERO)
         moved += max(ZERO, factor * abs(amount) - counted)

@@ -3,6 +3,10 @@
 A text that a withdrawal, a mapping or a schema removes may be a name that no detector recognises. Auditors
 may see such a text, and public pages may not. The same applies to a text from which an edit removed a private
 person's name. Nobody sees a text that was masked or that the privacy scan refuses.
+
+So there are two levels: a "withheld" text is hidden from public pages only, and a "masked" word from
+everybody. A word was masked if an edit replaced it, as when the name 张三 became 张某. "Free text" is any
+cell other than a figure, a date or a word that the schema supplies.
 """
 
 from __future__ import annotations
@@ -126,6 +130,7 @@ def removed_names(item: DisclosureItem | None, rows: FileChanges, meanings: Iter
             names.update(_lost_names(cells.texts(edit.before.cells), edit.after.cells))
     for meaning in meanings:
         if isinstance(meaning, AccountRenamed | OwnerChanged | BatchRefiled):
+            # These meanings have the old name first, and then the new one.
             names.update(_lost_names(meaning.names[:1], meaning.names[1:]))
     return names
 

@@ -1,6 +1,10 @@
 """Finds and describes what a correction changes in a village's other tables.
 
 ``cunwu carry``, an import, the desk and a revert all report this result.
+
+For example, correcting an expense in March changes April's opening and closing balances. The "desk" is the
+web application for clerks. A "flow" is one account's opening balance, money in, money out and closing
+balance. An "idle" book has a balance, but no rows in the period.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""The changes of meaning that a list of edited cells does not show."""
+"""The changes of meaning that a list of edited cells does not show.
+
+For example, correcting one vote count may put another person in office. A "book" is the entries of one owner
+in one account (see ``books.book_rows``).
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The changes of records in the form in which ``mistakes`` compares them with each other."""
+"""The changes of records in the form in which ``mistakes`` compares them with each other.
+
+A step "follows" another if it only repeats that step's figures. For example, an expense in March is corrected
+by 50 yuan, and April's opening balance is then edited by the same 50 yuan.
+"""
 
 from __future__ import annotations
 
@@ -17,6 +21,7 @@ from generator.read.record_path import RecordPath
 
 # The number of a log entry, and a date.
 When = tuple[float, date]
+# ``adding_up_to`` tries every subset of this many amounts, so its time doubles with each further one.
 _MOST_COMBINED = 10
 
 
@@ -33,7 +38,7 @@ class MoneyStep(NamedTuple):
     gone: FileChanges = FileChanges()
     # Orders the steps of several comparisons. None if there is only one comparison.
     when: When | None = None
-    # The log entry that published the earlier version, if that is known.
+    # The number of the log entry that published the earlier version, or -1 if that is unknown.
     since_line: float = -1
 
     @property

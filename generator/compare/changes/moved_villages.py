@@ -35,6 +35,7 @@ def moves_within_villages(
 def _owner(path: str, config: CountyConfig) -> list[str]:
     """Return the folders of the township and the village that a file is in."""
     folders = path.removeprefix(f"{config.display_path(config.settings.content)}/").split("/")[:-1]
+    # The county's own records are one folder deep, and all others are in "township/village".
     return folders[:1] if folders[:1] == [COUNTY] else folders[:2]
 
 

@@ -1,4 +1,9 @@
-"""Separates opening balances that were edited from those that only carry an earlier change forward."""
+"""Separates opening balances that were edited from those that only carry an earlier change forward.
+
+For example, an expense in March is raised by 50 yuan, so March closes 50 lower. That change of a closing
+balance is a "move". If April's opening balance also falls by 50, it "carries" the move and is not counted
+again. A "run" is the list of moves that add up to one such change. See ``rows.balance_changes`` for "series".
+"""
 
 from __future__ import annotations
 
@@ -50,6 +55,7 @@ def explain_openings(steps: Sequence[MoneyStep]) -> list[Explained]:
 
 def _explain_item(steps: Sequence[MoneyStep], indexes: Iterable[int], results: list[Explained]) -> None:
     def period_of(index: int) -> str:
+        # A stem such as "2026-03--book-cash" has the period before the "--".
         return steps[index].subject.stem.partition("--")[0]
 
     def step_order(index: int) -> tuple[str, When, bool, str]:
@@ -195,6 +201,7 @@ class _EditedOpenings:
     def _is_other_half(self, step: MoneyStep, balance: BalanceChange, moved: Decimal) -> bool:
         """Return whether another book's opening balance changed by the opposite amount in the same step."""
         series = (step.subject.path, balance.series)
+        # True if the opposite amount is waiting, and belongs to a different book.
         if self._unmatched.get((step.order, -moved), series) != series:
             del self._unmatched[step.order, -moved]
             return True

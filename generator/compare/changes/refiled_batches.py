@@ -1,4 +1,8 @@
-"""Recognises a subsidy payment that was filed under another period, kind or scheme."""
+"""Recognises a subsidy payment that was filed under another period, kind or scheme.
+
+For example, a grain subsidy was published under May, and its file is renamed to June. The payment (or
+"batch") is then reported once as moved, and not as one withdrawal and one new payment.
+"""
 
 from __future__ import annotations
 
@@ -85,7 +89,7 @@ def _continued(
     assert old is not None
     assert new is not None
     figures = _figures(new, after) or former
-    # A list that is sealed again has another checksum, even if no row differs.
+    # A list of persons that gets a new commitment (salted hash) has another checksum, even if no row differs.
     is_list = figures.recipients is not None
     is_same_list = is_list and (figures.total, figures.recipients) == (former.total, former.recipients)
     rows = FileChanges() if is_same_list else compare_read(old.tables, new.tables, new.subject)
@@ -139,6 +143,7 @@ def _figures(version: RecordVersion, state: VillageState) -> _Figures | None:
     column = item.schema.name_of("amount")
     if column is None or "" not in version.readable_tables:
         return None
+    # A list of persons is compared as a summary, whose rows are a name and a value, such as the row count.
     facts = {row[0]: row[1] for row in version.readable_tables[""].rows()}
     total = facts.get(list_total_title(column), "")
     if not is_number(total):

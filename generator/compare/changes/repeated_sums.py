@@ -1,6 +1,10 @@
 """Marks the figures of a statement that changed by exactly as much as the entries which they add up.
 
 The proof is arithmetic, so it needs neither the publication log nor standard categories.
+
+A "statement" is a summary table, such as a quarter's income and spending by category. If a road repair in the
+ledger is corrected by 50 yuan, and the statement's repairs and total then change by 50, there is only one
+mistake. A "shift" is what one edit did to a balance (see ``money_steps``).
 """
 
 from __future__ import annotations
@@ -157,6 +161,7 @@ class _Statement:
         for group in self._groups(candidates):
             amounts = [self._sources[index].shift.amount for index in group]
             taken = adding_up_to(figure.amount, amounts)
+            # A figure that is not known to be income or expense may have either sign.
             if not (taken or figure.side):
                 taken = adding_up_to(-figure.amount, amounts)
             if taken:

@@ -89,6 +89,7 @@ class RowOrigins:
             listed.update(new.find(row, table) for row in table.difference.added)
         kept_old = [row for row in file_rows if row not in listed]
         kept_new = [row for row in self.new[change.key] if row not in listed]
+        # The diff does not list the unedited rows, so pair them by their content.
         self._pair_equal(kept_old, kept_new, _content)
         if not (change.sources or change.successors):
             # An unedited row has other content if a column was added or renamed.

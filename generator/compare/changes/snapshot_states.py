@@ -1,4 +1,8 @@
-"""Turns two snapshots of a county into the two states of each village in which a file differs."""
+"""Turns two snapshots of a county into the two states of each village in which a file differs.
+
+A "snapshot" has all of a county's files at one time (see ``snapshots``). A "state" has one village's records,
+ready to be compared (see ``village_state``).
+"""
 
 from __future__ import annotations
 
@@ -121,6 +125,7 @@ class SnapshotStates:
     def _version(self, snapshot: Snapshot, path: str, subject: RecordPath) -> RecordVersion | None:
         if path not in snapshot.content_ids:
             return None
+        # The village's folder is two levels above a record, as in <village>/finance/2026-03.csv.
         mappings = _content(snapshot, f"{path.rsplit('/', 2)[0]}/{MAPPING_FILE}")
         subject = self._with_schemas(snapshot, subject)
         subject = with_mapping_file(subject, mappings, snapshot.commit or "HEAD").saved_as(path)

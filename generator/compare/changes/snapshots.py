@@ -109,6 +109,7 @@ def renamed_between(content: Path, display_path: str, before: str, after: str) -
     options = ("-r", "-M", "-z", "--name-status", "--diff-filter=R", "--relative")
     output = run_git(content, "diff-tree", *options, before, after)
     fields = output.decode("utf-8", "surrogateescape").split("\0")
+    # Git prints three fields for each rename: the status, the old path and the new path.
     pairs = zip(fields[1::3], fields[2::3], strict=False)
     return {
         f"{display_path}/{new}": f"{display_path}/{old}"
@@ -130,6 +131,7 @@ def as_published(
     The log is used rather than git's dates, since a commit may claim a false date. A published version that
     is missing from the git history gets an id, but cannot be read.
     """
+    # The number of log entries that had been written by ``day``.
     until = sum(written <= day for written in days_of(entries))
     if not until:
         return snapshot

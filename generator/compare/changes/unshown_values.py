@@ -84,6 +84,7 @@ def _unshown_columns(version: RecordVersion) -> dict[str, Counter[str]]:
         is_read = [
             bool(name in mapped or known.field_called(name) or known.is_amount(name)) for name in header
         ]
+        # Skip the title rows. The header is the first row with at least two known headings.
         if sum(is_read) <= 1:
             continue
         columns = {}

@@ -1,4 +1,8 @@
-"""A state of a village: one version of each record, and what is needed to read those versions."""
+"""A state of a village: one version of each record, and what is needed to read those versions.
+
+A "record" is one data file. Its ``subject`` is the village, item and period that its path identifies. A
+"stem" is the canonical file name without its suffix, such as 2026-03 or 2026-03--book-cash.
+"""
 
 from __future__ import annotations
 

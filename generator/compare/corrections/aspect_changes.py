@@ -3,6 +3,10 @@
 Aspects are name/value pairs such as ``state``, ``money`` (totals) and ``cells`` (a digest); see
 ``core.values.shown_records``. The "register" is a village's publications.csv. A list of persons is "unsealed"
 while it has no commitment (a salted hash of its rows).
+
+The aspect ``rules`` is a digest of what the schema and settings put on a page, and ``look`` a digest of the
+custom templates that change it. Among a village's own aspects, ``setup`` is a digest of the county's
+configuration, and ``village`` one of village.yaml.
 """
 
 from __future__ import annotations
@@ -30,9 +34,11 @@ from generator.core.values.shown_records import (
 from generator.core.values.table import ZERO
 
 Aspects = Mapping[str, str]
+# The aspects that concern a record's rows in publications.csv; see ``register_aspects``.
 OF_REGISTER = frozenset(("register", "posted", "until", "declared", "signed", "followed", HOLD))
 # The aspects that depend on how the program reads a file.
 READ_ASPECTS = frozenset(("money", "cells", "order", APART, TEXT, AMENDMENT))
+# None stands for a record that the site does not have. A record that is shown in full has the state "".
 _HIDDEN_STATES = (None, ShownState.HELD, ShownState.CUT, ShownState.MISSING, ShownState.ENDED)
 
 
@@ -80,6 +86,7 @@ def changed_aspects(before: Aspects, after: Aspects, *, has_new_rules: bool) -> 
     now = _state(after)
     # A list of persons appears and disappears on schedule with its display period. That is not a correction.
     is_scheduled_change = ShownState.CLOSED in (was, now) and not {was, now} & {ShownState.HELD, None}
+    # A record that goes from held back to deleted, or the reverse, is off the site both times.
     if was != now and not is_scheduled_change and {was, now} != {ShownState.HELD, None}:
         yield "state"
     if not {was, now} & {ShownState.HELD, None}:
@@ -195,6 +202,7 @@ def is_taken_off(before: Aspects, after: Aspects) -> bool:
 def totals_in(aspects: Aspects) -> tuple[Decimal, Decimal, Decimal]:
     """Return a page's logged totals of income, expense and other amounts; zeros if it has none."""
     try:
+        # The aspect has three totals, as in "0/1000.00/0".
         income, expense, other = map(Decimal, aspects.get("money", "").split("/"))
     except (ValueError, ArithmeticError):
         return ZERO, ZERO, ZERO

@@ -1,4 +1,7 @@
-"""Formats the cells and headings that a correction quotes."""
+"""Formats the cells and headings that a correction quotes.
+
+``offices`` are the village's public phone numbers, which are not hidden as personal data.
+"""
 
 from __future__ import annotations
 
@@ -38,6 +41,7 @@ def figure_text(value: Decimal, unit: str) -> str:
     """Return a figure with its unit, and with decimals only if they are not zero: ¥1,850, but ¥304.50."""
     whole, _point, decimals = f"{value:,f}".partition(".")
     figure = f"{whole}.{decimals}" if decimals.strip("0") else whole
+    # 元 is yuan.
     wording = pgettext("unspaced", "¥{figure}") if unit == "元" else pgettext("unspaced", "{figure} {unit}")
     return wording.format(figure=figure, unit=translate_term(unit, figure))
 
@@ -56,4 +60,5 @@ def values_text(
 
 def heading_text(column: str, offices: frozenset[str]) -> str:
     """Return the name of a column or a table, in the singular."""
+    # The count "1" selects the singular of a term that is also a unit, such as "household".
     return column and translate_term(redact_text(column, "", offices), "1")

@@ -2,6 +2,10 @@
 
 A "record" here is one data file. The "register" is a village's publications.csv. "Aspects" are the properties
 of a page that the publication log stores (state, totals, digests).
+
+The ``line`` of a published version is the number of its log entry, and 0 means that it is still "waiting" to
+be published. A "follower" is a change that only repeats another correction's figures (see ``followers``). A
+"reread" is an unchanged file that is read differently because a schema, a mapping or words.csv changed.
 """
 
 from __future__ import annotations
@@ -33,6 +37,7 @@ from generator.core.values.shown_records import ShownState
 from generator.core.values.site_change import ChangeOfSite
 from generator.read.record_path import RecordPath
 
+# The table's part, what became of the row, and its line or field name, as in ("", "changed", 7).
 RowPlace = tuple[str, str, int | str]
 
 
@@ -190,7 +195,7 @@ class Correction:
     edits: tuple[Edit, ...] = field(default=(), repr=False)
     # Set for a logged removal, except that of a list of persons.
     withdrawal: Withdrawal | None = None
-    # The next four fields are those of the ``RecordChange``.
+    # The next four fields are copied from ``changes.record_change.RecordChange``, which explains them.
     is_redefined: bool = False
     meanings: tuple[Meaning, ...] = ()
     withheld: frozenset[str] = field(default=frozenset(), repr=False)

@@ -48,6 +48,7 @@ def author_text(correction: Correction) -> str:
 def authors_text(logged: str) -> str:
     """Return the authors of a change in words, given their names in the publication log."""
     phrases = {"account": _("pushed by account {name}"), "key": _("signed by key {name}")}
+    # The log has a comma-separated list, such as "account:li,key:wang". "?" is an unknown author.
     authors = (author.partition(":") for author in logged.split(",") if author)
     return join_list(
         phrases[kind].format(name=name) if kind in phrases else _("also commits of unknown origin")
@@ -132,6 +133,7 @@ def shown_lines(correction: Correction, *, is_neutral: bool = False) -> Iterator
         elif name == "register":
             yield from _register_lines(change)
         elif name == "receipts":
+            # The aspect starts with the number of receipts that cannot be shown.
             old, new = (aspects.get(name, "0").partition("/")[0] for aspects in (change.before, change.after))
             yield _("Receipts that cannot be shown: {old} → {new}").format(old=old, new=new)
         elif name != NEWLY:

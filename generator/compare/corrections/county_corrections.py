@@ -261,6 +261,7 @@ def _key(path: str, village: Village) -> str:
     For a record that a township's office inherited from a deleted village, the key starts with that village's
     folder name.
     """
+    # The name of the village's folder, as a list of at most one element.
     owner = path.split("/")[-3:-2]
     others = [] if owner == [village.folder.rpartition("/")[2]] else owner
     return "/".join((*others, record_of(path))).partition(".")[0]

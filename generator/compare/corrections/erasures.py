@@ -38,6 +38,7 @@ class Erasure(NamedTuple):
     @property
     def author(self) -> str:
         """Return the signer in the log's format for authors, "key:name"; "" if the purge is unsigned."""
+        # Only the part of the signer's address before the "@" is used.
         return f"key:{self.record.signer.partition('@')[0]}" if self.record.signer else ""
 
 

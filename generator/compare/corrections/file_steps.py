@@ -1,6 +1,10 @@
 """Lists the steps of one record after its first publication: pairs of versions, and the commits between.
 
 A "record" here is one data file. The steps are compared later, together with those of the other records.
+
+A "moment" is one publication, or one commit from before the publication log began. A ``line`` is the number
+of a log entry, with 0 for the next publication; ``line or inf`` sorts that one last. A version without a
+``digest`` or a ``blob`` is a deletion. ``posted`` is the record's first posting date in publications.csv.
 """
 
 from __future__ import annotations
@@ -205,6 +209,7 @@ def _by_log(
     A step is dated by the log entry that first published it, because a commit can claim any date. Until
     there is such an entry, the date of the build is used.
     """
+    # Every published version has the same content and name, so there is no step.
     if len({(public_version.digest, record_of(public_version.path)) for public_version in file.public}) == 1:
         return
     placed = list(_placed_versions(file, contents))

@@ -1,4 +1,8 @@
-"""Finds the published periods whose balance changed because an earlier period was corrected or withdrawn."""
+"""Finds the published periods whose balance changed because an earlier period was corrected or withdrawn.
+
+For example, an expense in March was corrected after April had been published, so April's page now shows
+another balance.
+"""
 
 from __future__ import annotations
 
@@ -47,6 +51,8 @@ def followed_balances(
         if (source := by_path.get(cause.path)) is None:
             continue
         line = line_of(cause)
+        # The later files whose written opening balance was edited to match, each with the log entry that
+        # published the edit.
         written = dict(cause.chain.followers)
         for later in package.of_item(source.item.name):
             if not _continues_book(later, source) or later.period <= source.period:
@@ -54,6 +60,7 @@ def followed_balances(
             if later.path in written:
                 line = written[later.path]
             elif not later.chain.continues:
+                # This file does not take its opening balance from the period before, so the effect ends.
                 break
             if later.path in written or first_lines.get(record_of(later.unique_path), line) < line:
                 followed.setdefault(later.path, {})[source.period] = source

@@ -1,6 +1,9 @@
 """Marks the statements that agreed with their ledgers in the publications before and after a change.
 
 Such a change only repeats the ledgers, even if no edited row adds up to it, as after a new mapping.
+
+A "statement" is a summary table whose figures add up the entries of ledgers. ``changes.repeated_sums``
+handles the usual case, in which the edited rows do add up to the change.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Separates corrections from "followers": changes that only carry a balance forward or repeat a sum."""
+"""Separates corrections from "followers": changes that only carry a balance forward or repeat a sum.
+
+For example, March's expense is corrected by 50 yuan, and April's opening balance is edited to match. The edit
+of April is a follower, and the two count as one mistake.
+"""
 
 from __future__ import annotations
 
@@ -48,6 +52,7 @@ def with_followers_marked(corrections: Iterable[Correction]) -> tuple[Correction
         if not result.only_follows:
             chain = explained.chain._replace(followers=followers, followed_by=len(followers))
             kept.append(replace(explained, chain=chain))
+        # ``file_digest`` is set if rows moved between files. Without a manual edit, nothing else happened.
         elif explained.file_digest and not is_entered(result.rows):
             kept.append(replace(explained, changes=FileChanges(), opened=ZERO, is_rearranged=True))
         else:

@@ -3,6 +3,9 @@
 A clerk often changes an amount, learns from the check that a balance no longer agrees, and gives the reason
 with the second commit. Arithmetic decides which edits that reason explains: those that add up to the change
 of the balance.
+
+For example, a commit without a reason changes an expense from 850 to 580, and the next commit raises the
+closing balance by 270 with the reason "digits swapped". That reason is "lent" to the first edit.
 """
 
 from __future__ import annotations

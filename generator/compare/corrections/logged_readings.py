@@ -1,4 +1,9 @@
-"""Finds in a village's log when an unchanged file got another mapping, another name or other words."""
+"""Finds in a village's log when an unchanged file got another mapping, another name or other words.
+
+Any of these changes how the file is read, so the log entry "rereads" the record. A "mapping" in mappings.yaml
+says what the columns mean, the "words" in words.csv assign the village's own categories to standard ones, and
+a ledger's file name may state its owner and account. For "aspects", see ``core.values.shown_records``.
+"""
 
 from __future__ import annotations
 
@@ -80,6 +85,7 @@ class LoggedReadings:
         if not ledgers:
             return rereads
         for (_earlier, before), (number, after) in pairwise(self._names):
+            # The files whose digest was added, removed or changed.
             for stem in sorted({stem for stem, _digest in before.items() ^ after.items()}):
                 if stem in ledgers and ledgers[stem] not in rereads.get(number, ()):
                     rereads.setdefault(number, []).append(ledgers[stem])

@@ -59,6 +59,7 @@ class LoggedSchemas:
     def _digests(self) -> list[tuple[int, str]]:
         """Return each digest with the entry that introduced it; nothing if the log has only today's."""
         logged = self._timeline.logged
+        # Every mention of the schemas in the log has today's digest, so the log need not be parsed.
         if logged.count(f"{SCHEMAS}=") == logged.count(f"{SCHEMAS}={self._config.catalogue.digest}"):
             return []
         digests: list[tuple[int, str]] = []

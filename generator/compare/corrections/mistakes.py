@@ -1,4 +1,8 @@
-"""Groups a village's corrections by mistake. Every page, report and flag lists and counts these groups."""
+"""Groups a village's corrections by mistake. Every page, report and flag lists and counts these groups.
+
+For example, a corrected ledger entry and the quarterly statement that was edited to match are one mistake.
+See ``followers`` for how such changes are recognised.
+"""
 
 from __future__ import annotations
 

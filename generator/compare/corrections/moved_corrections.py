@@ -16,6 +16,7 @@ def with_present_paths(history: CorrectionHistory, present: Container[str]) -> C
     regroupings = history.regroupings
     if not regroupings:
         return history
+    # By the ``id`` of a correction, the paths of the files that now have its rows.
     holders: defaultdict[int, set[str]] = defaultdict(set)
     for path, lives in follow_regrouped(history.entries, regroupings).items():
         for version in (version for life in lives for version in life.versions):

@@ -1,4 +1,8 @@
-"""Gives the amount of a correction: that of its change, or the logged one if git has no rows."""
+"""Gives the amount of a correction: that of its change, or the logged one if git has no rows.
+
+"Aspects" are the logged properties of a page (see ``core.values.shown_records``). ``Correction.shown`` is set
+if the page changed for another reason than an edit of its file.
+"""
 
 from __future__ import annotations
 

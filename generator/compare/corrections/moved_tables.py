@@ -26,6 +26,7 @@ def with_moved_tables(
     Each version is assigned by its columns, because a ledger may have reused the table's old file name.
     """
     public = dict(served_versions(timeline.logged))
+    # A "chain" is the committed versions of one file, oldest first.
     chains = dict(timeline.by_path)
     present = {record_of(resource.unique_path): resource for resource in package.resources}
     folder = f"{config.display_path(config.settings.content)}/{package.village.folder}"

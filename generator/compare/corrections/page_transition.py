@@ -1,6 +1,10 @@
 """What one log entry changed on one record's page, and who caused the change.
 
 A page's "aspects" are the properties that the publication log stores for it: its state, totals and digests.
+
+See ``core.values.shown_records`` for each aspect. The "readers" are the program's code that parses files. A
+record is "reread" if its file is unchanged but is now parsed differently, and "away" if it is deleted or held
+back by an error. ``line.by`` has the authors of each file, and ``SET_UP`` stands for the configuration.
 """
 
 from __future__ import annotations
@@ -101,6 +105,7 @@ class PageTransition(NamedTuple):
         is_public = UNSEALED not in self.after and not self.record.endswith(COMMITMENT_SUFFIX)
         if not is_public or MAPPED in names or CURRENCY in names or self.content_before_hiding is not None:
             return False
+        # Without a logged upgrade, only new totals count, and only if no file but publications.csv changed.
         if not self.has_new_reader:
             return names == ["money"] and not self.line.files - {REGISTER_FILE}
         if {self.record, WORDS, MAPPING_FILE} & {*self.line.files, *self.line.by}:

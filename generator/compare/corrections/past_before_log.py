@@ -48,5 +48,6 @@ def last_posting(checked_village: CheckedVillage, resources: Iterable[Resource])
 
 def _is_edited_in_place(path: str, versions: Sequence[FileVersion]) -> bool:
     """Return whether a file was never renamed, deleted or reverted, and no merge hides one of its edits."""
+    # A deletion, a former path or a repeated content makes this set smaller than ``versions``.
     blobs = {version.blob for version in versions if version.blob and version.path == path}
     return len(blobs) == len(versions) and list(in_sequence(versions)) == list(versions)

@@ -2,6 +2,9 @@
 
 A "record" here is one data file, named like "finance/2026-03.csv". The "register" is the village's
 publications.csv, which says when each file was posted.
+
+``present`` has the records that exist now, and ``public`` the published versions of each record. The version
+with the log entry number 0 is the ``upcoming`` one, which the next publication would have.
 """
 
 from __future__ import annotations
@@ -221,6 +224,7 @@ def read_corrections(
     moves = {}
     for file in published:
         for before, after in pairwise(file.public):
+            # The second-last part of a path is the item's folder, such as "finance".
             has_other_item = after.digest and before.path.split("/")[-2] != after.path.split("/")[-2]
             if has_other_item:
                 moves[after.line, record_of(after.path)] = record_of(before.path)

@@ -2,6 +2,10 @@
 
 The steps of the edited files are known already. This module adds the new files, the unchanged files that are
 read differently, and words.csv. Log entry 0 stands for the next publication.
+
+A "step" is one record before and after a "moment", which is the number of a log entry or, before the log
+began, a commit's id (see ``file_steps``). An "arrival" is a record that is published for the first time. For
+"rereads", see ``logged_readings``.
 """
 
 from __future__ import annotations
@@ -140,6 +144,7 @@ class PublishedStates:
         if Cause.FILE_NAME in change.causes and step.new is not None and step.new.named_book:
             versions = step.file.versions
             names = [book_in_name(version.path) for version in versions]
+            # The versions at which the file's name first stated its present owner and account.
             renamed = [
                 version
                 for version, name, former in zip(versions, names, [None, *names], strict=False)
@@ -154,6 +159,7 @@ class PublishedStates:
             for version in self._edits_of(MAPPING_FILE, line):
                 content = self._read(version.blob) if version.blob else None
                 subject = with_mapping_file(step.file.subject, content, version.commit.id)
+                # The digest of the mapping that this commit's mappings.yaml gives the record's new content.
                 digest = RecordVersion(subject, partial(getattr, step.new, "content")).mapping
                 if digest != mapping:
                     yield version

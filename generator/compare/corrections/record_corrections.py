@@ -1,4 +1,8 @@
-"""Compares a village at each publication with the one before, and dates and explains what changed."""
+"""Compares a village at each publication with the one before, and dates and explains what changed.
+
+A "moment" is the number of a log entry (an int) or, before the log began, a commit's id (a str). A "step" is
+one record before and after a moment; see ``file_steps``.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,10 @@
 
 A row that is added later gets its number as its reference, or that number with a letter ("005b") if another
 row has ever had it. Nothing is stored: git and the publication log always give the same result.
+
+A "reference" identifies a row in links and inquiry numbers. If a row is inserted above row 005, the old row
+is then numbered 006 but keeps the reference 005, so that a link which was shared still leads to it. A
+publication is "counted" if an earlier release made it, and used the current numbers as references.
 """
 
 from __future__ import annotations
@@ -45,6 +49,7 @@ class _Page:
     entries: list[_Entry] = field(default_factory=list)
     numbers: tuple[str, ...] = ()
     given: dict[str, _Entry] = field(default_factory=dict)
+    # The former row of each reference that a counted publication gave to another row.
     earlier: dict[str, _Entry] = field(default_factory=dict)
 
 

@@ -86,6 +86,7 @@ def is_register_changed(before: Mapping[str, str], after: Mapping[str, str]) -> 
     old, new = (aspects.get("signed", "").partition("+")[0] for aspects in (before, after))
     if old == _UNREVIEWED:
         return any(before[day] != after.get(day) for day in ("posted", "until") if day in before)
+    # ``old == new + _UNPOSTED`` means that the same row has only gained its posting.
     return before.get("register") != after.get("register") and old != new + _UNPOSTED
 
 

@@ -161,6 +161,7 @@ def _explaining(correction: Correction, arrivals: Mapping[int, Arrival]) -> list
         if arrival.commit in correction.origin.commits
     }
     commits = set(in_same_commit.values())
+    # A row can be attributed if some commit has a reason or a traced edit, or if every commit added a row.
     is_traced = bool(correction.reason or correction.edits) or commits == set(correction.origin.commits)
     return list(in_same_commit) if is_traced and len(commits) == len(in_same_commit) else []
 

@@ -55,6 +55,7 @@ class RegisterRows:
         if content.endswith(b"\n") and self._canonical.startswith(content):
             # Each posting appends a line, so most versions are the beginning of the current one.
             known = self._versions[self._canonical] or {}
+            # Every line but the header is one row.
             return dict(islice(known.items(), content.count(b"\n") - 1))
         return self._read_any_form(content)
 
@@ -81,8 +82,8 @@ class RegisterRows:
 class _KnownLines:
     """What the table reader made of each line below one ``head``, which is the titles and the header.
 
-    A line can take values from the row above it, as with a ditto mark. A reading is therefore remembered
-    under the values of that row, together with the text that follows that row.
+    A line can take values from the row above it, as with a ditto mark. A parsed row is therefore cached
+    under the values of the row above, together with the text that follows that row.
     """
 
     def __init__(self, head: Sequence[str], schema: TableSchema) -> None:

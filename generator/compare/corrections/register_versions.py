@@ -134,6 +134,8 @@ class RegisterVersions:
             for version, (had, has_now) in zip(register, pairwise((False, *is_declared)), strict=True)
             if had != has_now
         ]
+        # The turns alternate between adding and removing. A position of 0 means that the commit did not edit
+        # ``file``.
         spans = list(zip(turns[::2], turns[1::2], strict=False))
         for added, removed in spans:
             if not (added and removed) or file[added - 1].blob != file[removed].blob:

@@ -2,6 +2,9 @@
 
 The publication log knows records by their files' names, but a reader knows them by their rows. Marks, links
 and dates of first publication all follow these moves.
+
+Such a change is a "regrouping", as when March's ledger is split into one file for cash and one for the bank.
+A ``position`` is the number of a publication or commit among those that changed the village.
 """
 
 from __future__ import annotations
@@ -56,6 +59,7 @@ def regrouping_of(changes: Sequence[RecordChange], position: int) -> Regrouping 
         for old, new in arrivals:
             key = dict(zip(change.subject.schema.primary_key, new.key, strict=True))
             moves.append(RowMove(sources[old], old.cells, change.key, key))
+        # The files from which this file received rows or a balance.
         feeders = [*(sources[old] for old, _new in arrivals), *change.sources]
         for source in feeders:
             successors.setdefault(source, change.key)

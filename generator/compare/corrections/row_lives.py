@@ -1,4 +1,8 @@
-"""Traces each row of a file through its changes, matching old and new rows as the ``diff`` package does."""
+"""Traces each row of a file through its changes, matching old and new rows as the ``diff`` package does.
+
+A row's "life" is its history: added, changed, renumbered or removed. A ``_Follower`` tracks the rows of one
+file, and is unrelated to the "followers" among corrections. A row is "standing" while it is in its table.
+"""
 
 from __future__ import annotations
 

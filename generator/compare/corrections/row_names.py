@@ -1,4 +1,7 @@
-"""Names the rows of a correction as a reader knows them: "Candidate Zhou Jia (Chair)" or "Article 2"."""
+"""Names the rows of a correction as a reader knows them: "Candidate Zhou Jia (Chair)" or "Article 2".
+
+``offices`` are the village's public phone numbers, which are not hidden as personal data.
+"""
 
 from __future__ import annotations
 

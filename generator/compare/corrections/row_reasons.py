@@ -20,6 +20,7 @@ class RowReasons:
 
     def __init__(self, correction: Correction) -> None:
         self._whole = RowReason(correction.reason, correction.is_unexplained)
+        # The rows that a commit edited without giving a reason.
         self._silent_rows = correction.silent_rows if correction.is_unexplained else frozenset()
         self._by_row: dict[RowPlace, list[str]] = {}
         for edit in correction.edits:

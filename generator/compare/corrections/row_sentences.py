@@ -1,4 +1,8 @@
-"""Describes each row of a correction in one sentence, such as "Waste collection: ¥850 → ¥580"."""
+"""Describes each row of a correction in one sentence, such as "Waste collection: ¥850 → ¥580".
+
+``offices`` are the village's public phone numbers, which are not hidden as personal data. A "plan" is a
+budget whose actual figures, its "progress", are filled in over the year.
+"""
 
 from __future__ import annotations
 
@@ -133,6 +137,7 @@ class _RowWording:
             return with_label(self._heading(name), values)
         filled = self._filled(row)
         changed = self._public(changed)
+        # An article's text, or a row's only amount, needs no heading before it.
         if [cell.column for cell in changed or filled] == [self._article_text]:
             (text,) = changed or filled
             parts = [self._values(text.column, *(cell.before for cell in changed), text.after)]

@@ -104,6 +104,7 @@ class ShownAmounts:
                 break
         if has_empty:
             second = self._with_computed_cells(second, item, later, later.line)
+        # True if only one of the two versions still has cells that could not be computed.
         is_uneven = _filled_derived_cells(first, derived)[1] != _filled_derived_cells(second, derived)[1]
         if is_uneven and item.has_check(RunningBalance):
             return old, new, None

@@ -4,6 +4,9 @@ The publication log stores "aspects" for the page of each data file ("record"): 
 see ``core.values.shown_records``. Comparing them from one log entry to the next reveals changes that come
 from the configuration, from templates or from the register (publications.csv). Entry 0 stands for the next
 publication. "Nil" is a period declared to have nothing to report (本期无).
+
+In the code, a ``line`` is a log entry, ``line.shown`` has the aspects that it changed, and ``state`` has the
+latest aspects of every record. The key ``VILLAGE`` holds the aspects that all pages of the village share.
 """
 
 from __future__ import annotations
@@ -257,6 +260,7 @@ class _VillageCorrections:
         gone = {record_key(record): record for record, aspects in line.shown.items() if not aspects}
         if not (gone or self._moves):
             return
+        # Only the records that have a page after this entry; a removed one has the aspects "".
         for record in filter(line.shown.get, line.shown):
             former = self._moves.pop((line.number, record), "") or gone.pop(record_key(record), "")
             if former in self.seen and (former in line.shown or not state[former]):

@@ -2,6 +2,9 @@
 
 Each village's part of the log records such a change. This module joins those parts, so that every page and
 report lists the change once. ``site_or_record`` decides what is a change of the site.
+
+For example, the county changes its logo or a threshold. The aspects "settings" and "setup" are digests of the
+county's configuration; for "aspects", see ``core.values.shown_records``.
 """
 
 from __future__ import annotations

@@ -2,6 +2,9 @@
 
 A change of the site alters no figure, name or wording of a record. If the log cannot show that, the change
 stays the record's correction. "Aspects" are the logged properties of a page (see ``shown_records``).
+
+For example, a new title in a schema is a change of the site, but a template that hides a column is a
+correction of every record that loses figures.
 """
 
 from __future__ import annotations

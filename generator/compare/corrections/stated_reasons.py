@@ -46,6 +46,7 @@ from generator.read.mapping_versions import (
 )
 from generator.read.record_path import RecordPath
 
+# Returns the content of a git blob, given its id or "<commit>:<path>"; None if the clone lacks it.
 Read = Callable[[str], bytes | None]
 
 
@@ -59,6 +60,7 @@ class _Cell(NamedTuple):
 
 
 _Writers = dict[_Cell, FileVersion]
+# One manual edit: its row, its column, the new value, and the unreadable value that it repaired, if any.
 _Written = tuple[RowPlace, str, _Cell, _Cell | None]
 # A placeholder for a change that belongs to no single cell, such as a removed column. Its commit always
 # counts as contributing to the correction.
@@ -82,6 +84,7 @@ def with_commits(
     versions = versions or renames
     if not versions:
         return correction
+    # The versions whose reason no longer applies, because a commit without a reason overwrote their values.
     outdated: set[FileVersion] = set()
     if correction.kind == CorrectionKind.REMOVED:
         versions = versions[-1:]
@@ -183,6 +186,8 @@ def _writers(
             if cell not in writers:
                 touched.append((version, cell._replace(value="")))
             is_repair = (is_broken or is_document) and _appears_in(cell.value, rewritten)
+            # The versions that may be credited with this value, in order of preference. The first with a
+            # reason wins.
             rivals = (
                 writers.get(cell),
                 version,

@@ -2,6 +2,9 @@
 
 A record is withdrawn when its file is deleted or refiled, or when an error takes it off the site (it is then
 "withheld"). Log entry 0 stands for the next publication.
+
+A ``line`` is the number of a log entry. A "pool" has the new rows of a record that may be a successor; see
+``changes.rows.refiled_rows``.
 """
 
 from __future__ import annotations
@@ -158,6 +161,7 @@ class Withdrawals:
         They are newer records of the same item for the same dates, which another entry published.
         """
         for arrival in self._arrivals:
+            # A new record, published after the withdrawn version and not by the entry that withdrew it.
             is_newer_record = arrival.earlier is None and last.line < arrival.line != line
             if arrival.record == record_of(withdrawn.path) or not is_newer_record:
                 continue

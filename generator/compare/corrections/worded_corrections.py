@@ -61,9 +61,11 @@ class WordedCorrection(NamedTuple):
     rows: tuple[str, ...]
     path: str
     author: str = ""
+    # The date that the commit gives, which is not verified.
     claimed: str = ""
     # The reason, or a note that it is missing.
     why: str = ""
+    # Whether the correction has not been published yet.
     is_waiting: bool = False
     # Whether figures changed that ``money`` does not include.
     has_more: bool = False

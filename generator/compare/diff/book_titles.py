@@ -1,4 +1,7 @@
-"""Adds the book to a ledger's title, so that the files of one period have different headings in reports."""
+"""Adds the book to a ledger's title, so that the files of one period have different headings in reports.
+
+A "book" is the entries of one owner in one account, such as Group 3's cash.
+"""
 
 from __future__ import annotations
 
@@ -29,6 +32,7 @@ def named_book(path: str) -> str:
     """
     slug = record_stem(book_path(path)).partition(f"--{BOOK_SLUG}")[2]
     words = []
+    # A slug such as "group-3-cash" gives ("group", "3") and ("cash", "").
     for kind, number in re.findall(r"\b([a-z]+)\b(?:-(\d{1,3})\b)?", slug):
         if kind == OwnerKind.GROUP.name.lower() and number:
             words.append(_("Group {number}").format(number=number))

@@ -1,4 +1,8 @@
-"""Compares the lists in the private folder, between two of its snapshots or between two periods."""
+"""Compares the lists in the private folder, between two of its snapshots or between two periods.
+
+These are lists of persons, such as the recipients of a subsidy. A "batch" is one payment with its list, and a
+"recovery" is a batch of money that was paid back.
+"""
 
 from __future__ import annotations
 

@@ -98,8 +98,10 @@ def _changes(
     earlier = old.get("", EMPTY)
     now = new.get("", EMPTY)
     balances: tuple[BalanceChange, ...] = ()
+    # The schemas by whose keys the rows are matched. They are tried in order until one gives a diff.
     schemas = [item.schema]
     if item.is_private:
+        # A list of persons is only a summary of names and values, so its first column is the key.
         schemas = [TableSchema((), earlier.columns[:1])]
     elif item.has_check(RunningBalance):
         for unread, table in (("before", earlier), ("after", now)):

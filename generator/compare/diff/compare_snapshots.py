@@ -104,6 +104,7 @@ class SnapshotDiff:
     files: tuple[FileDiff, ...]
     alike: int = 0
     is_shallow: bool = False
+    # The number of files, or pairs of files, that were examined.
     looked_at: int = 0
     notes: tuple[str, ...] = field(default=())
 

@@ -67,6 +67,7 @@ def _current_name(pair: tuple[str, str], difference: TableDiff) -> str:
 
 def _rows(difference: TableDiff, after: TextTable, names: TableNames | None) -> Iterator[tuple[int, Row]]:
     """Yield the output rows in order, each with the line of the later version at which it belongs."""
+    # The second number sorts a removed row before another row of the same line.
     rows: list[tuple[int, int, Row]] = []
     for removed in difference.removed:
         rows.append((removed.line, 0, (REMOVED, *_named(removed.cells, names))))
@@ -92,6 +93,7 @@ def _changed(row: RowChange, columns: Sequence[str], names: TableNames | None) -
     current = _named(row.after.cells, names)
     everything = (*current, *former.values())
     arrow = "->"
+    # The format needs a separator that no cell contains, so "->" becomes "-->" and so on.
     while any(arrow in cell for cell in everything):
         arrow = f"-{arrow}"
     cells = (

@@ -87,6 +87,7 @@ def _rows(table: TableChange) -> Iterator[str]:
     for change in manual.changed:
         label = row_label(change.after, difference, table.schema)
         for cell in change.cells:
+            # The count "1" selects the singular of a heading that is also a unit.
             cells = (label, translate_term(cell.column, "1"), glossed(cell.before), glossed(cell.after))
             yield f"| {' | '.join(map(quoted, cells))} |"
     for row in manual.added:

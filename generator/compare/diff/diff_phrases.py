@@ -25,6 +25,7 @@ from generator.core.values.book_names import book_name
 from generator.core.values.item import TableSchema
 
 _MONEY = "元"
+# A "run" is a range of consecutive rows that were renumbered alike. Only this many are listed.
 _MOST_RUNS = 8
 # A space beside a Chinese name separates an owner from an account. Other names may contain spaces.
 _BETWEEN_NAMES = lazy_regex(r"(?<=[\u4e00-\u9fff]) | (?=[\u4e00-\u9fff])")

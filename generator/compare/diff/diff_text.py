@@ -136,6 +136,7 @@ def table_summary(table: TableChange, followed_by: int) -> Iterator[str]:
     if summary := edits_text(table):
         yield summary
     elif manual.effects and not manual:
+        # Balances changed, but no row was edited.
         yield _("No direct changes, only those carried over from earlier periods")
     for balance in manual.effects:
         yield effect_text(balance, followed_by if manual else 0)
@@ -159,6 +160,7 @@ def edited_row_lines(table: TableChange) -> Iterator[str]:
     whole = {"removed": _("− {label}: {cells}"), "added": _("+ {label}: {cells}")}
     for kind, row, cells in table.entered.by_line():
         if table.is_of_fields:
+            # Such a row is a field's name and its value. The count "1" selects the singular of the name.
             label = translate_term(row.cells[0], "1")
             values = " → ".join(map(glossed, (*(cell.before for cell in cells), row.cells[-1])))
         else:

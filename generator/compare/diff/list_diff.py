@@ -45,6 +45,7 @@ class ListComparer:
         cells = []
         for index, field in enumerate(self._fields):
             if old.values[index] != new.values[index]:
+                # An empty cell stays empty. A filled cell that may not be printed becomes a placeholder.
                 was = old.cells[index] and (before.cells[index] or hidden)
                 now = new.cells[index] and (after.cells[index] or hidden)
                 cells.append(CellChange(field.name, was, now))

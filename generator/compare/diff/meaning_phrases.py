@@ -1,4 +1,7 @@
-"""One sentence for each change of meaning, shared by all reports."""
+"""One sentence for each change of meaning, shared by all reports.
+
+Such a change is not visible in the edited cells; ``compare.changes.meanings`` defines each kind.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Names the columns and choices of a compared table, for the reports that programs read."""
+"""Names the columns and choices of a compared table, for the reports that programs read.
+
+A "choice" is one of the fixed values that a schema allows in a column.
+"""
 
 from __future__ import annotations
 

@@ -99,7 +99,9 @@ def row_names(life: RowLife, cells: Mapping[str, str], position: str = "") -> se
         number = cells.get(life.schema.name_of("number") or "", "")
         if number.isdecimal():
             entry = _("entry {name}").format(name=number)
+            # The form "a3" is the anchor of an article in a link.
             names += (usual_label(int(number)), entry, f"a{position or number}")
     elif number := position or " ".join(key):
+        # The form "n 5" matches the anchor "#n5" in a link.
         names += (number, _("No. {row}").format(row=number), f"n {number}", f"no {number}")
     return {words_of(f"{part} {name}") for name in names if name for part in ("", life.part)}

@@ -1,4 +1,8 @@
-"""Dates and explains what each commit changed in a village's records, and finds its first publication."""
+"""Dates and explains what each commit changed in a village's records, and finds its first publication.
+
+A ``subject`` identifies a record by its path. The "supporting" files are words.csv and mappings.yaml, which
+change how records are read. Files are "regrouped" when rows move between them.
+"""
 
 from __future__ import annotations
 
@@ -66,6 +70,7 @@ def committed_changes(
         wanted = {file.path for file in files}
     with BlobReader(config.settings.content) as reader:
         files = [with_shape(file, reader.read) for file in files]
+        # With a reader, the comparison also finds changes of meaning, such as a new office holder.
         models = VersionReader(config, place) if names else None
         replay = CommitReplay(files, {**supporting, SCHEMA_FILES: schemas}, config, reader.read, models)
         steps = list(replay.changes(timeline.head, wanted))

@@ -25,6 +25,7 @@ from generator.read.mapping_versions import with_schemas
 from generator.read.record_path import has_other_schema
 from generator.read.registers.village_words import resolved_words
 
+# The key under which the commits to any of the county's schema files are listed together.
 SCHEMA_FILES = "schemas"
 
 
@@ -72,6 +73,7 @@ class CommitReplay:
             for version in versions:
                 commits.setdefault(version.commit.id, {})[key] = version
         order = list(commits)
+        # One file's versions are in order already. Git is asked only if several files have versions.
         if len(order) > 1 and sum(map(bool, self._chains.values())) > 1:
             listed = git_text(self._config.root, "rev-list", "--topo-order", "--reverse", head).split()
             order = [commit for commit in listed if commit in commits]

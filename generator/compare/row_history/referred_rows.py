@@ -1,4 +1,7 @@
-"""Finds the row that a link or an inquiry number means, if corrections have renumbered its table."""
+"""Finds the row that a link or an inquiry number means, if corrections have renumbered its table.
+
+A row's "reference" is the number under which it was first published; see ``corrections.reference_register``.
+"""
 
 from __future__ import annotations
 
@@ -18,6 +21,7 @@ from generator.read.record_path import RecordPath
 
 def asked_reference(text: str, row: Words, subject: RecordPath, village: Village) -> Words:
     """Return the row's reference in a link or an inquiry number; nothing if ``text`` is neither of these."""
+    # A link to a row ends in its anchor, such as "#n005b".
     if "#n" in text:
         return words_of(text.rpartition("#n")[2])
     page = reference_in(village.slug, subject.name, subject.stem)

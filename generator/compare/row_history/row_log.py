@@ -1,4 +1,8 @@
-"""Gathers the versions of the rows that a person asks for, as plain values without personal data."""
+"""Gathers the versions of the rows that a person asks for, as plain values without personal data.
+
+This is the result of ``cunwu log``. A "life" is the history of one row (see ``corrections.row_lives``).
+``Words`` are a typed name split into words, and ``offices`` are the village's public phone numbers.
+"""
 
 from __future__ import annotations
 
@@ -99,6 +103,7 @@ def asked_row_log(
             village.folder, [place.folder for place in county.villages], config
         )
     package = PackageReader(config, reads_tables=False).read_package(village)
+    # A history is a pair: each file's last commit, and the timeline of all versions.
     timeline = with_moved_tables(history[1], package, config)[0]
     records = _all_records(package, timeline, config)
     asked, row = _asked_records(words, records, package)
@@ -300,6 +305,7 @@ def row_dict(life: RowLife, village: Village, offices: frozenset[str], cut: set[
         correction = version.made
         commit = next(reversed(correction.origin.authored), "")
         is_cut = not cut.isdisjoint(correction.origin.commits)
+        # If one publication included several versions of the row, readers saw only the last.
         is_public = correction.after is not None and (
             following is None or following.made.after != correction.after
         )

@@ -1,6 +1,9 @@
 """Finds the log entries whose digests of the look may count an unedited copy of a built-in file as an edit.
 
 Today's digests leave out the copies of every release's files, so the two kinds cannot be compared.
+
+The "look" is the county's custom templates, styles and scripts. ``before`` and ``after`` are a village's
+"aspects" in two log entries; see ``core.values.shown_records``.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""Finds the publications in which a row's link had the row's current number, as in cunwu 0.7 and before."""
+"""Finds the publications in which a row's link had the row's current number, as in cunwu 0.7 and before.
+
+Later releases keep a row's first number in its link, even if rows are inserted above it; see
+``corrections.reference_register``.
+"""
 
 from __future__ import annotations
 

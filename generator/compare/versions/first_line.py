@@ -63,6 +63,7 @@ def first_line_digest(logged: str) -> str:
     if not logged or f"\n{HEAD_PREFIX}" in logged:
         return ""
     head, *lines = logged.split("\n")[:-1]
+    # The folder is the last of the six fields; ``log_by_folder`` shows the format.
     folder = head.removeprefix(HEAD_PREFIX).split(" ", 5)[-1]
     return _digest(folder, [line for line in lines if not line.startswith((BY_PREFIX, REGISTERED_PREFIX))])
 

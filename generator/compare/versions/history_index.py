@@ -37,11 +37,15 @@ from generator.read.folders.stored_files import book_key
 
 # A packed change: its position in the log, its commit, similarity, and lengths of blob, path and former path.
 _HEAD = Struct("<IIBBHH")
+# Marks a packed path that is not below the prefix. No path from git starts with a slash.
 _OUTSIDE = "/"
 _VILLAGE_FILE = "/village.yaml"
+# A change's position in the log, the index of its commit, and the change.
 Entry = tuple[int, int, FileChange]
+# By path, a file's "chain": its versions, oldest first.
 Chains = dict[str, tuple[FileVersion, ...]]
 T = TypeVar("T")
+# One folder's history: the last commit of each file, and all versions.
 Gathered = tuple[dict[str, LastCommit], Chains]
 
 
@@ -239,10 +243,12 @@ class HistoryIndex:
                     removals.setdefault((merge, removed), []).append(("", self._commits[index]))
                 if change.blob:
                     intermediate.setdefault(merge, {}).setdefault(change.path, {})[change.blob] = None
+        # The changes of the first-parent commits, oldest first.
         on_line = sorted((entry for entry in entries if entry[1] in self._since), key=lambda entry: -entry[1])
         spellings: dict[str, set[str]] = {}
         for path in {*chains, *(change.path for _number, _index, change in on_line)}:
             spellings.setdefault(book_key(path), set()).add(path)
+        # For a record that has had several file names, each of those paths maps to all of them.
         twins = {path: paths for paths in spellings.values() if len(paths) > 1 for path in paths}
         for index, same in groupby(on_line, itemgetter(1)):
             commit, since = self._commits[index], self._since[index]

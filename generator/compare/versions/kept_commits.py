@@ -25,6 +25,7 @@ def until_shown(history: VillageHistory, kept: Iterable[Resource]) -> VillageHis
     for resource in kept:
         content = resource.committed or b""
         versions = list(unmerged(timeline.of(resource.path)))
+        # Compute the id that git gives this content, in both of git's hash formats.
         blob = b"blob %d\0%b" % (len(content), content)
         ids = {hashlib.new(name, blob).hexdigest() for name in ("sha1", "sha256")}
         while versions and versions[-1].blob not in ids:

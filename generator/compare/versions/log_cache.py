@@ -72,6 +72,8 @@ class LogCache:
         return self._cache.require(_FOLDERS, village_path) if village_path in self._digests else b""
 
     def _update(self, log: BinaryIO, setup_digest: str) -> None:
+        # The length and the hash of the part of the log that was parsed, its last time, and two digests by
+        # village.
         cached: list[Any] = self._cache.get_json(_SUMMARY, setup_digest) or [0, "", "", {}, {}]
         size, sha256, moment, self._digests, self._first_lines = cached
         hashed = hashlib.sha256()

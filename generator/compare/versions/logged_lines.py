@@ -1,7 +1,8 @@
 """Parses one village's entries of the publication log: what was published, and by whom.
 
 A "record" here is one data file; its "aspects" are the logged properties of its page (state, totals,
-digests). The "register" is the village's publications.csv.
+digests). The "register" is the village's publications.csv. ``public_versions.log_by_folder`` shows the format
+of the text that is parsed here.
 """
 
 from __future__ import annotations

@@ -1,6 +1,10 @@
 """Reads from the publication log when a display that is registered as online really began.
 
 publications.csv states the days that were planned. A commit that is merged late goes online later, or never.
+
+A "display" is the period during which a record is posted. An "obligation" is the duty to publish one item for
+one period, and its ``lines`` are its rows in publications.csv. A "hold" is a pipeline's decision to keep a
+list of persons offline (see ``core.values.display_holds``).
 """
 
 from __future__ import annotations

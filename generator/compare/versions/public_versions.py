@@ -169,8 +169,19 @@ def log_by_folder(entries: Sequence[LogEntry]) -> dict[str, str]:
     """Return the log's changes by village folder, as a text that ``public_versions`` parses.
 
     Text takes little memory, and only one of thousands of villages is parsed at a time.
+
+    Each entry starts with a line that has its number, its date, the date for which the site was built, its
+    kind, the program's version and the folder. The other lines are a value and a name, with "-" for a
+    removal:
+
+        # 7 2026-04-02 2026-04-02 <kind> 0.8.0 content/dong/xi
+        <SHA-256> finance/2026-03.csv
+        %<SHA-256> publications.csv
+        =money=0/1000.00/0,rules=kcbhpaadmmfe finance/2026-03.csv
+        @account:li finance/2026-03.csv
     """
     texts: dict[str, bytearray] = {}
+    # The entries that directly follow an erasure which was logged before any site was published.
     firsts = {entry.number + 1 for entry in entries if entry.kind in ERASURES and entry.site == START}
     for entry, day in zip(entries, days_of(entries), strict=True):
         kind = FIRST if entry.number in firsts else entry.kind
@@ -190,6 +201,8 @@ def log_by_folder(entries: Sequence[LogEntry]) -> dict[str, str]:
         for path, authors in entry.by.items():
             match = _RECORD.fullmatch(path)
             folder, name = (match["folder"], match["record"]) if match else path.rpartition("/")[::2]
+            # The author of the configuration is noted for every village in the entry, and a file's only for
+            # its own.
             for village_path in lines if path == SET_UP else lines.keys() & {folder}:
                 lines[village_path].append(f"{BY_PREFIX}{authors} {name}\n")
         for folder, folder_lines in lines.items():

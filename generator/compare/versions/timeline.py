@@ -1,4 +1,8 @@
-"""The versions of every file on the main branch, followed through renames."""
+"""The versions of every file on the main branch, followed through renames.
+
+A "chain" is the list of one file's versions, oldest first, and a ``blob`` is git's id of a version's content.
+The "spellings" of a record are the different file names that it may have, such as 2026-03.csv and 2026-3.csv.
+"""
 
 from __future__ import annotations
 

@@ -45,6 +45,8 @@ def without_outages(lines: Sequence[LoggedLine]) -> Iterator[LoggedLine]:
     afterwards.
     """
     state: dict[str, str] = {}
+    # The logged aspects that an outage explains. They apply once the outage is over, unless they have changed
+    # again.
     put_off: dict[str, str] = {}
     for line in lines:
         shown = logged = put_off | line.shown

@@ -1,4 +1,8 @@
-"""Finds the files that add money to a period whose ledger already existed."""
+"""Finds the files that add money to a period whose ledger already existed.
+
+For example, March's bank account is published, and a file with March's cash is added later. See ``book_rows``
+for "book".
+"""
 
 from __future__ import annotations
 

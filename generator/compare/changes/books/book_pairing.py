@@ -1,4 +1,8 @@
-"""Pairs the books and the entries of two states of a ledger, whichever files they are in."""
+"""Pairs the books and the entries of two states of a ledger, whichever files they are in.
+
+See ``book_rows`` for "book". A book's "identity" is its name without differences of spelling. The column with
+the role "lead" has an entry's description.
+"""
 
 from __future__ import annotations
 
@@ -53,6 +57,7 @@ class BookPairing:
             marks = self._marks(book)
             shared = Counter(other for mark in marks for other in books_by_mark.get(mark, ()))
             for other, count in shared.items():
+                # The two books share at least half of the marks of the smaller one.
                 if 2 * count >= min(len(marks), sizes[other]):
                     candidates.append((-count, name, other))
         for _count, name, other in sorted(candidates):
@@ -63,7 +68,7 @@ class BookPairing:
         if len(gone) == len(arrived) == 1:
             old = self.old[gone[0]]
             new = self.new[arrived[0]]
-            # Two idle books with different balances have nothing in common.
+            # Two books without entries and with different balances have nothing in common.
             are_idle = not (old.entries or new.entries) and old.opening != new.opening
             if old.files == new.files and not are_idle:
                 books[gone[0]] = arrived[0]

@@ -1,4 +1,8 @@
-"""Reads the files of a ledger into rows that know their books, so that they can be paired across files."""
+"""Reads the files of a ledger into rows that know their books, so that they can be paired across files.
+
+A "book" is the entries of one owner in one account, such as Group 3's cash. Its "opening row" is a first row
+that has a balance and no income or expense.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Finds the balance that a book's earlier rows give it, whichever files have those rows."""
+"""Finds the balance that a book's earlier rows give it, whichever files have those rows.
+
+For example, if Group 3's cash closed February at 500 yuan, then 500 is brought forward into March. See
+``book_rows`` for "book". A book is "idle" in a period whose files leave it out.
+"""
 
 from __future__ import annotations
 
@@ -107,7 +111,8 @@ class BroughtForward:
         periods = [*reversed(self.periods_before(period)), period]
         resources = [file for idle_period in periods for file in (self._files_of(idle_period) or {}).values()]
         resources.sort(key=lambda resource: (resource.period, resource.slug))
-        # A state does not know the register, so a month without a file counts as one without entries.
+        # A state lacks publications.csv, which declares the empty months. So a month without a file counts as
+        # one without entries.
         months = (Period.holding(day, "month") for day in _month_starts(periods[0], period))
         empty = {(month, "") for month in months if not any(map(month.overlaps, periods))}
         completed = [file for file, _amounts in complete_as_shown(with_books(resources), lambda _item: empty)]

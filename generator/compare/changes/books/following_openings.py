@@ -1,4 +1,9 @@
-"""Marks the opening balances of a ledger that only repeat what the book's earlier rows give."""
+"""Marks the opening balances of a ledger that only repeat what the book's earlier rows give.
+
+A balance is "restated" if a row that only states an already published balance was added or removed. An edited
+opening balance "agrees" if it now matches the earlier rows, as when February's closing balance was corrected
+from 500 to 450 and March now opens with 450. Neither is a mistake of its own.
+"""
 
 from __future__ import annotations
 
@@ -45,6 +50,7 @@ class FollowingOpenings:
         # If a period was added or withdrawn, no correction of it reports the difference.
         if self._before.periods_before(old.period) != self._after.periods_before(new.period):
             return False
+        # ``cell`` is the column and the line of the opening balance.
         book = self._after.book_at(new, effect.cell[1])
         brought = self._after.into_file(new, book.name) if book else None
         if book is None or brought is None:

@@ -1,6 +1,9 @@
 """Compares a period's books as a whole, if entries moved between files or a book has another name.
 
 Row numbers mean nothing across files, so the comparison of single files cannot follow such entries.
+
+Files are "regrouped" when they are split, joined or renamed, as when March's ledger becomes one file for cash
+and one for the bank. See ``book_rows`` for "book".
 """
 
 from __future__ import annotations
@@ -101,6 +104,7 @@ def _may_be_regrouped(group: Sequence[RecordChange]) -> bool:
 
 
 def _books_in(version: RecordVersion) -> object:
+    # The key "" is the file's main table.
     table = version.readable_tables[""]
     book = version.subject.schema.ledger_columns.book
     positions = [table.columns.index(name) for name in book if name in table.columns]

@@ -47,7 +47,7 @@ class BalanceSummary:
     # A series is absent if the file gives no opening balance. Its closing balance is then counted from zero.
     opening: Mapping[Series, Decimal]
     closing: Mapping[Series, Decimal]
-    # The column and line of each derived balance.
+    # The column and line of each balance that follows from other cells, such as a correct running balance.
     following: frozenset[tuple[str, int]]
     unit: str = ""
     # For each column that names a series, whether its values are public.
@@ -104,6 +104,7 @@ def effects_of(old: BalanceSummary, new: BalanceSummary) -> tuple[BalanceChange,
     return tuple(effects)
 
 
+# A table of entries, each with income, expense and a running balance.
 def _ledger(
     table: TextTable, names: Sequence[str], item: DisclosureItem, by: Series
 ) -> BalanceSummary | None:
@@ -138,6 +139,7 @@ def _ledger(
     return replace(_balance_summary(item, by, column, opening, closing, following), stated=cells)
 
 
+# A table in which each row has its own opening balance, income, expense and closing balance.
 def _statement(
     table: TextTable, names: Sequence[str], item: DisclosureItem, by: Series
 ) -> BalanceSummary | None:
@@ -163,6 +165,7 @@ def _statement(
     return replace(_balance_summary(item, by, str(roles[3]), opening, closing, following), stated=cells)
 
 
+# A table with one amount column, in which another column (``check.kind``) says what each row is.
 def _summary(
     table: TextTable, names: Sequence[str], item: DisclosureItem, check: PeriodBalance
 ) -> BalanceSummary | None:

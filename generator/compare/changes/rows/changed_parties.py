@@ -23,6 +23,7 @@ def is_other_party(cell: CellChange) -> bool:
     """
     if cell.column not in PARTIES or not cell.before or cell.is_hidden:
         return False
+    # ``NO_PARTY`` matches the words that clerks write in place of a counterparty's name.
     named_no_party = cell.before not in _VILLAGE_ITSELF and NO_PARTY.fullmatch(party_of(cell.before))
     is_masked = len(MASK.findall(cell.after)) > len(MASK.findall(cell.before))
     return not (named_no_party or is_masked) and sameness(cell.before, cell.after) == Sameness.OTHER

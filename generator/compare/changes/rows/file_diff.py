@@ -1,4 +1,10 @@
-"""Compares two versions of one record file, table by table and row by row."""
+"""Compares two versions of one record file, table by table and row by row.
+
+A "document" is a record that is not one table, such as an election or village rules. Each of its lists is a
+table, called a "part". Its single fields become one more table of names and values, called "facts". A list of
+persons is compared only by such facts: its row count, its totals and its checksum. A "refusal" is the reason
+why two versions cannot be compared.
+"""
 
 from __future__ import annotations
 
@@ -94,6 +100,7 @@ class TableChange:
         """
         rows = self.difference
         is_whole_file = bool(rows.key and self.schema.fields) and not self.part
+        # At least one row was added and one removed, and more than one of either.
         has_several = len(rows.added) * len(rows.removed) > 1
         return is_whole_file and has_several and not (rows.changed or rows.unchanged)
 
@@ -159,6 +166,7 @@ def fixed_totals(before: bytes | None, after: bytes | None, subject: RecordPath)
         [str(finding.facts["gap"]) for finding in _wrong_totals(content, subject)]
         for content in (before, after)
     )
+    # A "gap" is the difference between a written total and the sum of its rows, such as "1,200.00".
     return [Decimal(gap.replace(",", "")) for gap in old if gap not in new]
 
 

@@ -1,4 +1,9 @@
-"""Separates edits made by a person from the resulting changes to balances and totals."""
+"""Separates edits made by a person from the resulting changes to balances and totals.
+
+For example, a clerk corrects one expense, and the ten running balances below it change too. The expense is
+the manual change, and the ten balances are only counted, in ``followed``. A "statement" is a summary table
+whose rows are opening balances, income, expenses, closing balances and their totals.
+"""
 
 from __future__ import annotations
 

@@ -11,7 +11,9 @@ from generator.compare.changes.rows.table_diff import CellChange, TableDiff
 from generator.core.system.lazy_regex import lazy_regex
 from generator.privacy.detectors.placeholders import MASK_CHARACTERS, MASK_WORDS, NO_ENGLISH_NAME
 
+# A run of the characters or words that replace part of a name, such as 某 or *.
 MASK = lazy_regex(f"(?:[{MASK_CHARACTERS}]|{'|'.join(map(re.escape, MASK_WORDS))})+")
+# Chinese characters, and the dot in a transliterated name.
 _WORDS = lazy_regex("[\u3400-\u9fff·]+")
 _LEAST_SIMILARITY = 0.3
 

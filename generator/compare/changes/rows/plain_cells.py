@@ -15,8 +15,11 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem, Field
 from generator.read.formats.cells.header_names import SERIAL
 
+# A date in digits, such as 2026-03-05 or 2026年3月5日.
 _DATE = lazy_regex(r"[\d\-/.:年月日 ]+")
+# An article's label without any other words, such as "Article 3", "(2)" or 第十二条.
 _ARTICLE_NUMBER = lazy_regex(r"(?i:article|[\d\W第条條之附件〇零一二三四五六七八九十百])+")
+# An amount or a range in yuan, such as "50 yuan" or 50至100元.
 _AMOUNT = lazy_regex(r"(?:\d[\d.,]*[-~—至到])?\d[\d.,]* ?(?:元|(?i:yuan))")
 
 
@@ -53,6 +56,7 @@ class CellFields:
 
     def of(self, cells: Sequence[str]) -> Iterator[tuple[int, Field]]:
         """Yield the index and the field of each filled cell that the schema knows."""
+        # A row of the head is (field name, value), so its first cell names the field of its second.
         names = ("", cells[0]) if self.is_head else self._columns
         for index, name in enumerate(names):
             if cells[index] and name in self._fields:

@@ -122,6 +122,7 @@ def _change_without_names(change: RowChange, names: Sequence[str], titles: Seque
     revealing |= _revealing_indexes(names, change.after.cells, titles)
     # One version may have the address, and the other the name.
     both = [*zip(names, change.before.cells, strict=True), *zip(names, change.after.cells, strict=True)]
+    # ``both`` has the columns twice, so the remainder is the position of the column.
     revealing |= {index % len(names) for index, _hit in detail_hits(both)}
     if not revealing:
         return change

@@ -1,4 +1,8 @@
-"""Recognises the rows of a withdrawn record in another record."""
+"""Recognises the rows of a withdrawn record in another record.
+
+Such a row was "refiled". A "pool" has the rows of one record by their content, without row numbers and
+running balances, which differ from file to file.
+"""
 
 from __future__ import annotations
 

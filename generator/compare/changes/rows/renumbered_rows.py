@@ -1,4 +1,8 @@
-"""Matches the rows of two versions by their content, for tables whose rows may have been renumbered."""
+"""Matches the rows of two versions by their content, for tables whose rows may have been renumbered.
+
+For example, inserting a row after 002 turns 003 into 004. Matching by number would report every later row as
+edited. A "step" is such a shift of a row's number. The column with the role "lead" has a row's description.
+"""
 
 from __future__ import annotations
 
@@ -40,6 +44,7 @@ def pair_rows(
     pairing.pair_alike(text_columns + voucher)
     if voucher and lead:
         pairing.pair_edited(day + lead, [pairing.key, *voucher], text_columns)
+    # Match by the whole content, and then by date and description if the table has a description.
     for columns in (text_columns, lead and day + lead):
         pairing.pair_alike(columns)
     if not (pairing.old and pairing.new):

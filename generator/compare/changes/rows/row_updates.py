@@ -46,6 +46,7 @@ def status_columns(item: DisclosureItem) -> frozenset[str]:
 def are_updates(item: DisclosureItem, cells: Iterable[CellChange]) -> bool:
     """Return whether the changes to one row only fill empty cells, report progress or add receipts."""
     changes = {cell.column: cell for cell in cells}
+    # ``things.done`` is the column that says how much has been done so far, such as a project's payments.
     paid = changes.get(item.things.done) if item.things else None
     moving = set(status_columns(item))
     if paid is not None and has_grown(paid):
@@ -88,6 +89,7 @@ def only_reports_progress(item: DisclosureItem | None, changes: FileChanges) -> 
 def adds_receipts(schema: TableSchema, cell: CellChange) -> bool:
     """Return whether a change adds receipts to a cell, and keeps all existing receipts and captions."""
     before, after = (set(receipt_entries(text)) - {""} for text in (cell.before, cell.after))
+    # ``ROLE`` is the role of the column of receipts, and ``<`` tests for a proper subset.
     return cell.column == schema.name_of(ROLE) and before < after
 
 

@@ -9,6 +9,7 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem, TableSchema
 from generator.read.formats.cells.header_names import SERIAL
 
+# A prefix, the digits and a short suffix, as in "No-", "007" and "a".
 _NUMBER = lazy_regex(r"(.{0,20}?)([0-9]{1,9})([^0-9]{0,2})")
 
 

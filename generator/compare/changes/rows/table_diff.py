@@ -144,11 +144,13 @@ class _Matcher:
         new_keys = self._keys(1, key, new)
         # If only cells outside the key were edited in place, the old keys need not be parsed again.
         has_same_keys = False
+        # ``_differing_rows`` returns the same list twice if it compared the rows by position.
         if old_only is new_only:
             edited_keys = self._keys(0, key, [old[index] for index in old_only])
             has_same_keys = edited_keys == [new_keys[index] for index in new_only]
         old_keys = new_keys if has_same_keys else self._keys(0, key, old)
         for side, keys in ((0, old_keys), (1, new_keys)):
+            # If both versions share one list of keys, check it only once.
             if (not side or keys is not old_keys) and not _are_unique(keys):
                 return self._duplicate(side, keys, key)
         if is_running and old_only and new_only:

@@ -20,6 +20,7 @@ _EMPTY_CELLS = ',"'
 # One row of a ``TextTable``: an unparsed line of CSV, or a tuple of cells. Tuples are used if the table was
 # built from parsed rows, or if any of its cells spans several lines.
 RawRow = str | Row
+# A decimal number without thousands separators, such as -12, 8.50 or .5.
 _PLAIN = re.compile(r"[+-]?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+)")
 ZERO = Decimal(0)
 
@@ -101,6 +102,7 @@ def parse_text_table(text: str, near: TextTable = EMPTY) -> TextTable | CompareP
     while raw_rows and not raw_rows[-1]:
         raw_rows.pop()
     numbers: Sequence[int] = range(2, len(raw_rows) + 2)
+    # Look for blank rows only if there may be any: an empty line, only commas, or quoted empty cells.
     if has_quotes or "" in raw_rows or "," * (len(columns) - 1) in raw_rows:
         bare = {raw for raw in raw_rows if isinstance(raw, str) and not raw.strip(_EMPTY_CELLS)}
         blank = {raw for raw in bare if not any(cells_of(raw))}
@@ -163,6 +165,7 @@ def _ragged(table: TextTable) -> CompareProblem | None:
     else:
         # Use map() so that the loop, which may cover 100,000 rows, runs in C.
         widths = list(map(str.count, table.atoms, repeat(",")))  # type: ignore[arg-type]
+        # A line has one comma fewer than it has cells.
         width -= 1
     if set(widths) <= {width}:
         return None
