@@ -30,6 +30,7 @@ from generator.core.git.remote.receipt_refs import RECEIPTS
 from generator.core.git.remote.remote_sync import refs_below
 from generator.core.git.run_git import git_lines, git_output, git_text, run_git
 from generator.core.language import _, join_list
+from generator.core.language.punctuation import join_list, with_qualifier
 from generator.core.values.finding import SetupError
 from generator.privacy.purge.erased_history import prune
 from generator.publish.storage.release_folders import open_target
@@ -40,7 +41,9 @@ def choose_snapshot(restic: Restic, name: str) -> tuple[ResticSnapshot, ResticSn
     """Return the backup whose id begins with ``name`` (the newest for ""), and the newest."""
     snapshots = restic.snapshots()
     named = [snapshot for snapshot in snapshots if snapshot.name.startswith(name)]
-    names = "、".join(f"{snapshot.name[:8]}（{snapshot.moment:%Y-%m-%d %H:%M}）" for snapshot in snapshots)
+    names = join_list(
+        with_qualifier(snapshot.name[:8], f"{snapshot.moment:%Y-%m-%d %H:%M}") for snapshot in snapshots
+    )
     facts = {"place": without_password(restic.place), "names": names or "0"}
     if not name and (damaged := restic.unreadable()):
         text = _(

@@ -30,7 +30,7 @@ from generator.admin.county.init_answers import (
 from generator.admin.county.plan_villages import listed_county, plan_villages
 from generator.admin.county.template_files import HOSTS
 from generator.admin.county.village_list import read_village_list
-from generator.commands.common_options import DateParam
+from generator.commands.common_options import CLOCK, DateParam
 from generator.commands.county.new_village import villages_option
 from generator.commands.terminal import say, warn
 from generator.core.config.county_config import CountyConfig, load_config
@@ -258,7 +258,7 @@ def _answers_from_options(
 
 
 def _first_day(start: date | None) -> date:
-    return start or date.today().replace(day=1)
+    return start or CLOCK.today().replace(day=1)
 
 
 def _wizard(start: date) -> CountyAnswers:
