@@ -1,4 +1,9 @@
-"""Reads and writes a village's private flags.csv, which has a line for each question, answer or closure."""
+"""Reads and writes a village's private flags.csv, which has a line for each question, answer or closure.
+
+Each line is a *step*. It stores the flag's *digest*, which changes when the flag's rows do, so that an
+answer about other rows does not close the flag. A digest of this release begins with ``EDITION``. A flag is
+*gone* if it has steps but is no longer raised.
+"""
 
 from __future__ import annotations
 
@@ -32,6 +37,7 @@ from generator.read.formats.decode_text import decode_or_none
 from generator.read.formats.side_files import known_headings, language_of_file
 from generator.read.registers.receipt_store import ReceiptFolder
 
+# Id, step, date, who, text, digest, the flag's message, its rule, and whether it cites another village.
 COLUMNS = ("编号", "步骤", "日期", "经办", "内容", "校验值", "疑点", "规则", "别的村")
 # The hashes of a step's files are appended to its text, because adding a column would break git's merges.
 _FILE = lazy_regex(" sha256:([0-9a-f]{64})")

@@ -1,4 +1,7 @@
-"""Describes rows and quotes text for a flag, leaving out personal data."""
+"""Describes rows and quotes text for a flag, leaving out personal data.
+
+A *list* is a private list of persons. Names are replaced by 某某 ("so-and-so").
+"""
 
 from __future__ import annotations
 

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from generator.audit.flags.corrections.changed_records import CORRECTION_FLAGS
 from generator.core.values.flag import Flag, FlaggedRow
 
+# The rules on payments for which no fitting meeting is found.
 _UNDECIDED = ("no-meeting-named", "meeting-not-on-record", "meeting-on-other-matter")
 _PAID_TOO_MUCH = ("project-overpaid", "invoice-overused", "receipt-twice")
 _ON_CHANGES = {

@@ -12,6 +12,7 @@ from generator.check.books.sameness import Sameness, sameness
 from generator.check.books.village_books import Books
 from generator.subjects.finance.rows import LedgerEntry
 
+# The ledger's categories for officials' pay and for lost-work allowances.
 PAY = ("干部报酬", "误工补贴")
 # How many earlier payments one is compared with, so that time stays linear when most amounts are equal.
 NEIGHBOURS = 12

@@ -80,6 +80,7 @@ class CountyFlags:
     gone: list[tuple[str, GoneFlag]] = field(default_factory=list)
     problems: list[str] = field(default_factory=list)
     failures: list[str] = field(default_factory=list)
+    # Each flag's sort key, and the flag with its status, compressed.
     _flags: list[tuple[tuple[object, ...], bytes]] = field(default_factory=list)
     _rest: dict[str, bytes] = field(default_factory=dict)
 

@@ -1,4 +1,9 @@
-"""What every red flag states about itself, and how it raises a flag."""
+"""What every red flag states about itself, and how it raises a flag.
+
+A *red flag* is a rule, and a *flag* one case that it finds. A flag's *subject* is what it is about, and
+determines its id. ``is_likely`` marks a flag that is uncertain. A *gap* only reports a missing link, and
+becomes a flag if an auditor asks about it.
+"""
 
 from __future__ import annotations
 

@@ -17,6 +17,7 @@ from generator.core.values.flag import Flag, FlaggedRow
 from generator.subjects.finance.rows import LedgerEntry
 
 _MOST_NAMED = 20
+# The ledger's categories for officials' pay and for lost-work allowances.
 _PAY = ("干部报酬", "误工补贴")
 # These ask why a row was changed, not what it paid for.
 _ON_CHANGES = {kind.name for kind in CORRECTION_FLAGS}

@@ -1,4 +1,8 @@
-"""Adds a caveat to a flag if some of the records that its rule reads were unavailable."""
+"""Adds a caveat to a flag if some of the records that its rule reads were unavailable.
+
+A *file of parties* is the private file with the payee, handler and approver of each ledger row. Its
+``unfit`` lines match no row, and ``unfit`` is None if the file cannot be read.
+"""
 
 from __future__ import annotations
 

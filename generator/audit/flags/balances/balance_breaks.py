@@ -1,4 +1,8 @@
-"""Finds the rows whose balance comes from no earlier table, or goes into no later one."""
+"""Finds the rows whose balance comes from no earlier table, or goes into no later one.
+
+The columns used are 对方 (other party), 期初余额 (opening balance), 应收 (due), 尚欠 (still owed) and 种类
+(kind).
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The red flag on a balance that appears from nowhere, or vanishes."""
+"""The red flag on a balance that appears from nowhere, or vanishes.
+
+The columns used are 种类 (kind), 对方 (other party), 合同号 (contract number) and 本期减少 (decrease in the
+period).
+"""
 
 from __future__ import annotations
 
@@ -105,6 +109,7 @@ class BalanceNotCarried(RedFlag):
             return
         # A fund may be spent under any category.
         pool = set(links.pool(thing) if thing and row.text("对方") else later)
+        # Entries that are not linked to the row, but may have settled it.
         loose = [
             entry
             for entry in later

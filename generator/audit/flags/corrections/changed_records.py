@@ -1,4 +1,8 @@
-"""The red flags on changes after publication, the most serious first."""
+"""The red flags on changes after publication, the most serious first.
+
+``correction.shown`` is None if the record's own file changed, and set if only its page did. See
+``correction_flag`` for when a marked correction raises a flag.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The base class of the red flags on corrections. A correction raises one flag, for its most serious rule."""
+"""The base class of the red flags on corrections. A correction raises one flag, for its most serious rule.
+
+A rule *marks* every correction that fits it, and *raises* a flag only on those that are worth a question.
+``correction.shown`` is None if the record's own file changed, and set if only its page did.
+"""
 
 from __future__ import annotations
 

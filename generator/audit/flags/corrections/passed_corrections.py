@@ -15,7 +15,8 @@ from generator.compare.corrections.correction_kinds import Correction
 from generator.core.language import _, ngettext
 from generator.core.values.flag import NotCompared
 
-# Filling in one of these columns silences other red flags, so such a change gets a note.
+# Filling in the resolution or the date of opening bids silences other red flags, so such a change gets a
+# note.
 _DECIDED = (DECISION, "开标日")
 _FAR = timedelta(days=90)
 

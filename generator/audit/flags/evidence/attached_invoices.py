@@ -42,7 +42,7 @@ def read_invoices(books: Books) -> Invoices:
 
 
 def is_counted(books: Books, digest: str) -> bool:
-    """Return whether a receipt is invoices of known amounts."""
+    """Return whether a receipt was read as invoices, and the amounts of all of them are known."""
     return {invoice.most is not None for invoice in books.once(read_invoices).get(digest, ())} == {True}
 
 

@@ -1,4 +1,8 @@
-"""Red flags from the bank's statements: lines that only one side has, and balances that differ."""
+"""Red flags from the bank's statements: lines that only one side has, and balances that differ.
+
+A line has a ``row`` if it is from the ledger, and none if it is from the bank. A flag here has ``details``
+only if the bank's party has the name of an official.
+"""
 
 from __future__ import annotations
 

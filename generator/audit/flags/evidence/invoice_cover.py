@@ -1,4 +1,7 @@
-"""Computes which payments their invoices cannot cover, where payments share invoices."""
+"""Computes which payments their invoices cannot cover, where payments share invoices.
+
+For example, two payments of 600 that share one invoice for 1,000 exceed it by 200.
+"""
 
 from __future__ import annotations
 
@@ -12,6 +15,7 @@ Limits = Mapping[str, Decimal | None]
 
 def sharing(limits: Sequence[Limits]) -> list[list[int]]:
     """Return the indexes of the payments in groups that are tied together by invoices."""
+    # Union-find: payments with a common invoice end up with the same leader.
     leaders = list(range(len(limits)))
     first = dict[str, int]()
 
@@ -31,7 +35,10 @@ def sharing(limits: Sequence[Limits]) -> list[list[int]]:
 
 
 def lowest_readings(limits: Iterable[Limits]) -> dict[str, Decimal] | None:
-    """Return each invoice at its lowest reading, or None if one has none."""
+    """Return each invoice at its lowest reading, or None if one has none.
+
+    A *reading* is the amount that was read from one copy of the invoice.
+    """
     read: dict[str, list[Decimal]] = {}
     for number, limit in (pair for by_number in limits for pair in by_number.items()):
         read.setdefault(number, []).extend(() if limit is None else (limit,))

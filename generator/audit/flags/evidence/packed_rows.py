@@ -1,4 +1,7 @@
-"""Packs the many rows that cite receipts or invoices into text, so that all villages can be compared."""
+"""Packs the many rows that cite receipts or invoices into text, so that all villages can be compared.
+
+A *paper* is a receipt or an invoice, and a *use* is a row that cites some.
+"""
 
 from __future__ import annotations
 

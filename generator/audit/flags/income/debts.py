@@ -1,4 +1,8 @@
-"""The red flag on loans and repayments that differ between the ledger and the table of debts."""
+"""The red flag on loans and repayments that differ between the ledger and the table of debts.
+
+The columns used are 种类 (kind) and 期末余额 (closing balance). See ``sum_flag`` for linked, guessed and
+pooled entries.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The red flag on a project that the ledger paid more than its table states."""
+"""The red flag on a project that the ledger paid more than its table states.
+
+The limits are 已付 (paid so far), and 结算价 (final price) or else 合同价 (contract price).
+"""
 
 from __future__ import annotations
 
@@ -67,6 +70,7 @@ class ProjectOverpaid(SumFlag):
                 yield from self.exceeding(books, booked_sum, column, limit)
 
 
+# Returns the increases of the price that meetings have approved and not revoked.
 def _added(books: Books, booked_sum: BookedSum) -> Decimal:
     added = ZERO
     for row in meetings_of(books).decided(booked_sum.stated.things[0]).rows:

@@ -89,6 +89,7 @@ class PayAboveTable(RedFlag):
 
     def _flag(self, rows: Sequence[Row], entries: Sequence[LedgerEntry], excess: Decimal) -> Flag:
         times = Counter(entry.amount for entry in entries)
+        # The likeliest extra payment comes first: one that equals the excess, then the rarest amount.
         oddest = sorted(
             entries, key=lambda entry: (entry.amount != excess, times[entry.amount], -entry.amount)
         )

@@ -1,4 +1,9 @@
-"""The base class of the red flags that compare a table's sums with the ledger."""
+"""The base class of the red flags that compare a table's sums with the ledger.
+
+Each sum comes with the ledger entries that account for it. These are ``linked`` if they cite its row,
+``guessed`` if they match it by name, party or amount, and ``pooled`` if they are only unlinked entries of
+the same category.
+"""
 
 from __future__ import annotations
 
@@ -122,6 +127,7 @@ class SumFlag(RedFlag):
             booked=money(booked_sum.booked + total(booked_sum.pooled)),
             missing=money(missing),
         )
+        # The date on which the money was received, if the table states it.
         moved = stated.row.day("收到日") or stated.row.day("接收日")
         entries = (*booked_sum.entries, *booked_sum.pooled)
         rows = [stated.row, *(entry.row for entry in entries)]

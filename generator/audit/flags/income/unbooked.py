@@ -101,6 +101,7 @@ class CompensationNotBooked(SumFlag):
     def sums(self, books: Books, item: str) -> Sequence[BookedSum]:
         """Return the retained parts, and the payouts of that money for households which came in."""
         sums = booked_sums(books, item)
+        # 分配到户 is the households' share, and 集体留用 the part that the collective keeps.
         shares = [booked_sum for booked_sum in sums if booked_sum.stated.column == "分配到户"]
         held = {share.stated.row for share in shares if share.stated.kind.is_income and not share.missing}
         due = (share for share in shares if share.stated.kind is TO_HOUSEHOLDS and share.stated.row in held)

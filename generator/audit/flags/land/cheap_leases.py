@@ -1,4 +1,7 @@
-"""The red flag on very long leases for little or no rent."""
+"""The red flag on very long leases for little or no rent.
+
+See ``leases`` for the columns of a contract.
+"""
 
 from __future__ import annotations
 

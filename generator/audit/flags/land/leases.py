@@ -1,4 +1,9 @@
-"""Reads a contract's term, area, rent and kind from its cells."""
+"""Reads a contract's term, area, rent and kind from its cells.
+
+The columns are 标的 (what is let), 承包方 (tenant), 签订日, 开始日 and 到期日 (dates of signing, start and
+end), 期限 (term), 年租金 (yearly rent), 单价 (unit price), 合同总额 (total), 本年应收 (due this year) and
+决议 (resolution). The status 已终止 means terminated. Areas are in 亩 (mu, 1/15 hectare).
+"""
 
 from __future__ import annotations
 
@@ -18,8 +23,10 @@ from generator.read.formats.cells.plain_text import plain
 from generator.subjects.finance.rows import Row
 
 ENDLESS = Decimal("Infinity")
+# How many of each unit of time (year, quarter) a year has.
 IN_YEAR = {"年": 1, "季": 4}
 _IN_MU = {"亩": Decimal(1), "平方米": Decimal("0.0015")}
+# A notional value in yuan, used only to rank the flags that have no amount.
 _STAND_IN_PER_MU = 300
 BUILDINGS = ("门面", "厂房仓库", "房屋")
 # A property has the first kind that its name fits. Kinds of land are spelt as in the register of resources.

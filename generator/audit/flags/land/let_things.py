@@ -14,7 +14,9 @@ from generator.core.values.table import ZERO
 from generator.read.formats.cells.plain_text import plain
 from generator.subjects.finance.rows import Row
 
+# The words with which a resource's 经营方式 (form of use) begins if it is let.
 _LET = ("发包", "出租", "承包", "租赁", "流转", "对外")
+# The units in which machines and vehicles are counted.
 _MACHINES = ("台", "辆")
 
 

@@ -1,4 +1,8 @@
-"""Finds the rent that the tables show as owed, and when it was due."""
+"""Finds the rent that the tables show as owed, and when it was due.
+
+The columns used are 年租金 (yearly rent), 本年应收 (due this year), 已收 (received), 欠收 and 尚欠 (still
+owed), 约定付款日 and 约定日 (due date), and 对方 (debtor). See ``leases`` for the others.
+"""
 
 from __future__ import annotations
 

@@ -15,6 +15,7 @@ from generator.check.phrases.household_names import head_of
 from generator.core.values.table import ZERO
 from generator.subjects.finance.rows import Row
 
+# The fewest households from which a typical area or growth is computed.
 FEWEST = 5
 # The share of an area that must be explained, because contracts and lists measure a field differently.
 _MOST = Decimal("0.8")

@@ -15,7 +15,10 @@ from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag
 
+# The columns of a resource's areas: in total, let, used by the collective, and idle.
 _AREAS = ("面积", "发包", "自用", "闲置")
+# An area is unusual above ``_UNUSUAL`` times the 90th percentile. It then matches a plot within ``_NEAR``
+# mu.
 _NEAR = Decimal("0.05")
 _UNUSUAL = Decimal("1.2")
 
@@ -136,6 +139,7 @@ class GrowingArea(RedFlag):
         )
         spans: list[int] = [rising, *range(1, len(areas))]
         for back in spans:
+            # The lower threshold applies to a rise in each of at least two years.
             percent = self.percent if back == rising > 1 else self.jump_percent
             if areas[0] - areas[back] >= max(self.least, areas[back] * percent / 100):
                 return back

@@ -15,6 +15,7 @@ from generator.core.values.schemes import slug_of, spelt_name
 from generator.core.values.table import ZERO
 from generator.subjects.finance.rows import Row
 
+# Group, head of household, quantity, unit, rate and amount.
 _COLUMNS = ("组", "户主", "数量", "单位", "标准", "金额")
 Household = tuple[str, str]
 

@@ -113,12 +113,14 @@ def _repeats(lists: Sequence[tuple[Resource, list[ListEntry]]]) -> Iterator[_Pai
         }
         if sum(list_entry.household in earlier for list_entry in entries) > max(1, len(earlier) / 2):
             seen.clear()
+        # A welfare list states each row's category, and the month from which it is paid.
         categories = _texts(resource, "类别")
         first_months = _texts(resource, "起始年月")
         for entry in entries:
             name = entry.household[1]
             category = categories[entry.position]
             first = seen.setdefault((entry.household, category), entry)
+            # An area that is not a multiple of half a mu identifies a name even in another group.
             if first is entry and is_by_area and entry.quantity % _HALF:
                 first = seen.setdefault((name, entry.quantity), entry)
             elif first is entry and (since := first_months[entry.position]):

@@ -1,4 +1,7 @@
-"""Works out at which rates a village's lists pay."""
+"""Works out at which rates a village's lists pay.
+
+The units are 亩 (mu) and 月 (month). 保障人数 is the number of people whom a welfare payment covers.
+"""
 
 from __future__ import annotations
 

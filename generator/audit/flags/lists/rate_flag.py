@@ -1,4 +1,8 @@
-"""What the red flags that compare a list's rates with the county's standards have in common."""
+"""What the red flags that compare a list's rates with the county's standards have in common.
+
+A *standard* is a rate that the county has published. A scheme with several rates, such as one for each age,
+has several *grades*.
+"""
 
 from __future__ import annotations
 
