@@ -31,7 +31,9 @@ if TYPE_CHECKING:
 
 _PAGE = "index.html"
 _REGISTER = "publications.csv"
+# A download that starts with one of these headers has only totals, and no names.
 _TOTALS = (TOTALS_HEADER, ENGLISH_TOTALS_HEADER)
+# The HTML attribute with a list's last day of display.
 _UNTIL = b' data-until="'
 
 
@@ -128,10 +130,12 @@ def lists_on_display(
     expiring = set[str]()
     for path in list_paths:
         names = path.split("/")
+        # A list's page is at <village>/<item>/<stem>/index.html, perhaps below a language's folder.
         is_list = names[-1] == _PAGE and names[-3] in items
         page = (tree.files / path).read_bytes() if is_list else b""
         if _UNTIL in page:
             expiring.add(path)
+        # The page of a list is recognised by its instruction to search engines.
         if LIST_ROBOTS.encode() in page:
             pages.setdefault((names[-3], names[-2]), []).append(path)
     spans = registers.spans(tree.metadata.part.rpartition("/")[0], as_of) if pages else {}

@@ -25,12 +25,14 @@ def is_list_file(path: str, lists: Collection[str]) -> bool:
     *folders, name = path.split("/")
     if not set(folders).isdisjoint(lists):
         return True
+    # A download is at <village>/data/<name>.
     return folders[1:] == ["data"] and _list_name_pattern(frozenset(lists)).match(name) is not None
 
 
 @lru_cache(maxsize=4)
 def _list_name_pattern(lists: frozenset[str]) -> re.Pattern[str]:
     """Return a pattern for the download names of lists: the item's name, a hyphen and the period's year."""
+    # With an empty stem, the name ends in the hyphen, which is cut off.
     items = "|".join(re.escape(file_name(item, "")[:-1]) for item in sorted(lists))
     return re.compile(rf"(?:{items})-[0-9]")
 
@@ -40,12 +42,14 @@ def files_with_persons(site: Path, lists: Sequence[str]) -> Iterator[Path]:
 
     ``lists`` are the names of the items that are lists of persons.
     """
+    # Any folder may be that of a language.
     pattern = re.compile(temporary_pages_pattern(lists, [r"[^/]+"]))
     paths = [path for path in files_below(site) if pattern.search(f"/{path}")]
     all_paths = frozenset(paths)
     on_display = set[str]()
     for path in paths:
         folders = path.split("/")
+        # A list's page is at <village>/<item>/<stem>/index.html, and its downloads are in <village>/data/.
         is_page = folders[-1] == _HOME and folders[-3] in lists
         if is_page and LIST_ROBOTS.encode() in (site / path).read_bytes():
             on_display |= {path, f"{folders[-4]}/data/{file_name(folders[-3], folders[-2])}"}
@@ -89,6 +93,7 @@ def _lacks_only_lists(published: bytes, anew: bytes, lists: Collection[str]) -> 
     """Return whether two files of search answers are equal, except for lists that the rebuild lacked."""
     try:
         rebuilt = json.loads(anew)
+        # The answers that the rebuild has. An answer with "until" expires with a list's display period.
         held = {(page["url"], page.get("source")) for page in rebuilt}
         comparable = [
             page

@@ -1,4 +1,9 @@
-"""Runs the incremental build of a whole county, from source files to static sites."""
+"""Runs the incremental build of a whole county, from source files to static sites.
+
+The "portal" is the county's own site, which leads to the villages. The "audit site" shows auditors the "red
+flags", which are questions about suspicious records. A village is "withheld" if it was not built because
+personal data was found.
+"""
 
 from __future__ import annotations
 
@@ -178,6 +183,7 @@ class _Build:
         self._paths = paths
         self._cache = cache
         self._audit_step = audit_step
+        # A file that was modified after this time is too recent for its size and time to be trusted.
         before = racy_threshold()
         self._loaded = _checked_config(root, cache, before, program, notify)
         self._config = config = self._loaded.config
@@ -307,6 +313,7 @@ class _Build:
 
     def write_portal(self) -> None:
         """Write the county's portal and the audit site."""
+        # The first root is the public content folder, and the last is the private one if there is any.
         paths, state = self._paths, self._roots[0].state
         context = PortalContext(
             site=paths.site,

@@ -101,6 +101,7 @@ def built_site(cache: CacheDatabase, name: str) -> BuiltSite:
 def _encode(site: BuiltSite) -> bytes:
     days = [day and day.toordinal() for day in (site.as_of, site.valid_until, site.first_line.past_until)]
     errors, reminders = (list(map(_finding_fields, findings)) for findings in (site.errors, site.reminders))
+    # ``_decode`` passes these and all later values by position, so keep the order of ``BuiltSite``'s fields.
     rest = (errors, site.warnings, site.receipts, site.root, site.inputs, site.records)
     fields = [
         site.source_digest,

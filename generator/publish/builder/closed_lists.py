@@ -1,6 +1,7 @@
 """Renders in advance the page that replaces each list of persons when its display period ends.
 
-A release that is still online on that date can then swap the page in without a rebuild.
+A release that is still online on that date can then swap the page in without a rebuild. Each file is
+stored at its final path with the suffix ``AFTER`` added.
 """
 
 from __future__ import annotations
@@ -38,6 +39,7 @@ def closed_files(
     closings = [(resource, after_display(village_data, resource)) for resource in lists]
     for language, site in sites:
         for resource, in_main_language in closings:
+            # ``site.top`` is the folder of a further language, such as "en/", and "" for the main language.
             closed = replace(in_main_language, prefix=site.top) if site.top else in_main_language
             with use_language(language):
                 published = publish_resource(closed, resource)

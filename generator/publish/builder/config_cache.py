@@ -43,6 +43,7 @@ from generator.read.folders.find_files import County, sorted_entries, walk_count
 
 _CONFIG = "config"
 _VILLAGES = "villages"
+# How many levels of folders in the configuration are examined for changes.
 _DEEPEST = 12
 # The kinds of cache entries that HistoryCache and LogCache write.
 _HISTORIES = ("history", "history of folder", "log", "log of folder")

@@ -27,6 +27,7 @@ def read_county_appearance(root: Path) -> CountyAppearance:
         if _affects_pages(name, path, referencing_text)
     ]
     of_pages = [entry for entry in overrides if not entry[0].startswith(("items/", "layouts/"))]
+    # The "frame" covers the files that affect every page, unlike the templates of one item or layout.
     frame = aspect_digest(files.values, of_pages + files.added, files.translations)
     templates = tuple(entry for entry in overrides if entry[0].endswith(".j2"))
     appearance = CountyAppearance(files.digest, frame, templates, values=file_values(files))

@@ -26,6 +26,7 @@ def data_digest(village_data: VillageData) -> str:
     """
     config = village_data.config
     files = (summary.summed_file for summary in village_data.summaries.values())
+    # An object in ``known`` is not visited. Omitted objects count as "", and schemas by their names alone.
     known = {id(omitted): "" for omitted in (config, village_data.things, village_data.schemes, *files)}
     for name, items in config.catalogue.versions.items():
         for number, item in enumerate(items):

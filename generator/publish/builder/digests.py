@@ -84,6 +84,7 @@ def village_digest(
             for sha256 in digests_in(content):
                 receipts[sha256] = stat = receipt_stat(store, sha256)
                 digest.update(stat.encode())
+    # A "stray" is a file in the village's folder that is not read as a record.
     for file in listing.strays:
         # Pages say whether a stray file holds money that is not counted.
         content = b"" if Path(file.path).is_symlink() else file.read()

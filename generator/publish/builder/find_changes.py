@@ -52,6 +52,7 @@ class ContentRoot:
         if not self._index:
             self._index = index_digests(self._path, across_clones=across_clones)
             cache.replace_json(kind, key, self._index)
+        # If git's index has no village, treat the whole root (the path "") as uncommitted.
         for path in self._wait_for_git() if self._index else [""]:
             if folder := known_folder_of(path, "", folders):
                 self.uncommitted.setdefault(folder, []).append(path)

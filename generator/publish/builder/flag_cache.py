@@ -133,7 +133,7 @@ class FlagCache:
 
 
 def _secrets(private: Path | None, village: Village, items: Iterable[str]) -> Iterator[bytes]:
-    """Yield one salt of the village's lists, or the lists themselves if none of them is sealed.
+    """Yield one salt of the village's lists, or the lists themselves if none of them has a salt.
 
     Every clone of the private repository gives the same result, so the desk can read the server's flags.
     """

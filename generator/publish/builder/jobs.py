@@ -67,6 +67,7 @@ class VillageJob:
     village: Village
     inputs: str  # the input digest to cache after the build
     villages: tuple[VillageLink, ...]  # those that a township office lists on its home page
+    # The village's git history and its entries in the publication log.
     past: PackedHistory
     former: BuiltSite = NEVER_BUILT  # the site's cache entry
     superiors: Superiors = NO_SUPERIORS

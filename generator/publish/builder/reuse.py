@@ -41,6 +41,7 @@ def is_untouched(site: BuiltSite, context: BuildContext, inputs: str, log: LogCa
 def _has_same_inputs(site: BuiltSite, inputs: str, log: LogCache, folder: str) -> bool:
     if site.inputs == inputs + log.digest(folder):
         return True
+    # The site is also current if the log has gained only the first entry that the build predicted.
     expected = site.first_line.certain_digest
     return site.inputs == inputs and bool(expected) and expected == log.first_line(folder)
 

@@ -1,4 +1,7 @@
-"""Extracts from a rendered village the summary that the portal and the audit site need."""
+"""Extracts from a rendered village the summary that the portal and the audit site need.
+
+An "obligation" is a village's duty to publish one item for one period, such as its ledger for March.
+"""
 
 from __future__ import annotations
 
@@ -97,6 +100,8 @@ def _unpublished(village_data: VillageData) -> list[UnpublishedItem]:
     return [_newest_run(item_obligations) for item_obligations in missing.values()]
 
 
+# The newest unbroken range of missing periods, such as April to June, and whether earlier ones are missing
+# too.
 def _newest_run(missing: Sequence[Obligation]) -> UnpublishedItem:
     earlier = sorted({obligation.period for obligation in missing})
     first = last = earlier.pop()

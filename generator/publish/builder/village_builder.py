@@ -110,6 +110,7 @@ class VillageBuilder:
         sources = self._sources(job)
         slug = job.village.slug
         if job.is_current:
+            # No pages were made, and no files changed or removed.
             return BuildResult(slug, 0, 0, 0, site=job.former, flags=self._flags_alone(sources))
         previous = self._previous_build(job, sources)
         if previous.nothing_changed():

@@ -35,6 +35,7 @@ def write_files(folder: Path, files: Iterable[File], former: Iterable[str], writ
     their temporary files apart.
     """
     stats: dict[str, FileStat] = {}
+    # By folder, whether it was just created, so that it has no files to compare with.
     is_fresh: dict[str, bool] = {}
     changed = 0
     for file in files:
@@ -113,6 +114,7 @@ def is_unchanged(folder: Path, stats: Mapping[str, Iterable[int]]) -> bool:
     return True
 
 
+# The mode that git gives a symbolic link.
 _LINK = "120000"
 # The configuration paths where symbolic links are forbidden. Custom pages and templates are exempt, because
 # their readers never follow a link out of the folder.

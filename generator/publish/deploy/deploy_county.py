@@ -2,6 +2,9 @@
 
 A server's first publication of a day and a pipeline's scheduled run examine everything, the others only what
 is new.
+
+A job is "staged" if the code host serves the target later, once the job has ended with exit code 0. A
+"refusal" is a run that publishes nothing new. The "sweep" removes data that was purged.
 """
 
 from __future__ import annotations
@@ -127,6 +130,7 @@ def deploy_county(
                 # Erased data must be removed, whether or not anything was published.
                 run.sweep(clone)
                 run.discard_partial_release()
+    # The site without its expired lists must be deployed, and the code host deploys only after exit code 0.
     if job.is_staged and run.has_republished:
         return DeployResult(run.outcome, 0)
     if job.is_staged and not job.bucket and run.exit_code and run.outcome.is_served:

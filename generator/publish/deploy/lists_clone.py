@@ -92,6 +92,7 @@ def _follow(top: Path, source: str, branch: str) -> None:
     def git(*arguments: str) -> str:
         return git_text(top, *options, *arguments, extra=with_prompts())
 
+    # Each line is a commit id and a ref name, so heads[0] is the first id and heads[1] is its ref.
     heads = git("ls-remote", "--", source, "HEAD", f"refs/heads/{branch}").split()
     if not heads:
         return
@@ -103,6 +104,7 @@ def _follow(top: Path, source: str, branch: str) -> None:
     if (top / ".git/shallow").is_file():
         # The published version of a list is an older commit while its correction waits for review.
         git(*fetch, "--unshallow", "--", source, heads[1])
+    # Nothing to do if HEAD and the tracking branch are both at the remote commit already.
     if git_output(top, "rev-parse", "HEAD", new) == f"{heads[0]}\n{heads[0]}":
         return
     git(*fetch, "--", source, f"+{heads[1]}:{new}")

@@ -2,6 +2,8 @@
 
 A "seal" is a SHA-256 that is kept outside the cache: in the commit of the log's last line for a pipeline,
 in the clone's git folder for a server. It covers the build's database, which has the hash of every page.
+
+A "pack" is one encrypted file that holds the files of one village; see ``village_packs``.
 """
 
 from __future__ import annotations

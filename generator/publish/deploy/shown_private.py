@@ -40,6 +40,7 @@ def lacks_what_was_shown(root: Path, lists: Path) -> bool:
     shown = shown_after(changes)
     if has_unreached(shown):
         return True
+    # The items that have ever had a list on display. A list without a state was shown in full.
     displayed = {
         record.partition("/")[0]
         for change in changes
@@ -103,6 +104,7 @@ def _showed_any(package: Package, records: Mapping[str, str], digests: Collectio
             for publication in package.publications
             if (publication.item, publication.stem) == (resource.item.name, resource.stem)
         ]
+        # The "receipts" aspect starts with the number of receipts that were not shown.
         logged_as_missing = int(aspects.get("receipts", "0").partition("/")[0])
         if len(named_receipts(resource, lines, digests)) > logged_as_missing:
             return True

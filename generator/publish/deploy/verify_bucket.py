@@ -81,6 +81,7 @@ def verify_bucket(job: DeployJob, bucket: Bucket, touched: Sequence[str], consol
 
 def share_of(paths: Sequence[str], list_pattern: str, day: date) -> list[str]:
     """Return the files of lists among ``paths``, and the share of the others whose turn is on ``day``."""
+    # The checksum of its path puts each file in one share. The shares take turns, one per day.
     shares = math.ceil(len(paths) / _SHARE)
     return [
         path

@@ -23,6 +23,7 @@ from generator.core.values.publication_log import SET_UP_PATHS
 from generator.publish.storage.release_folders import CURRENT
 
 _RESTORING = "cunwu-restoring"  # see backups/backup_state.py
+# The name of the note that holds a date and the commit up to which everything was examined on that date.
 _LOOKED = "cunwu-looked"
 _SET_UP = (*SET_UP_PATHS, "ci")
 
@@ -124,6 +125,7 @@ class WorkClone(NamedTuple):
 
     def continues(self, commit: str) -> bool:
         """Return whether the history has only grown since ``commit``, under the same settings."""
+        # True if ``commit`` is HEAD or one of its ancestors.
         is_behind = reaches(self.root, "HEAD", commit)
         return is_behind and self._agrees("diff", "--quiet", commit, "HEAD", "--", *_SET_UP)
 

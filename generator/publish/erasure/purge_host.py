@@ -1,4 +1,8 @@
-"""Checks whether a remote still serves the commits that purges replaced, and explains how to remove them."""
+"""Checks whether a remote still serves the commits that purges replaced, and explains how to remove them.
+
+A purge rewrites the git history to remove personal data. A code host may still serve a replaced commit to
+anybody who knows its id. The "list" of a purge is a local file with those ids.
+"""
 
 from __future__ import annotations
 

@@ -75,6 +75,7 @@ def inspect_records(
                 findings += village_findings
                 unseen += lists
     except SetupError as problem:
+        # An error in the configuration has no file, column or code.
         errors["", "", ""] = redact(str(problem))
     for finding in findings:
         if not finding.is_error:

@@ -138,6 +138,7 @@ def push_purge(root: Path, remote: PurgedRemote, record: str, console: Console) 
                 "otherwise, whoever pushed it should redo it"
             )
             console.say(message.format(ref=ref))
+    # The refs that the remote still has at their old commit, unless the purge left that commit unchanged.
     stale = [ref for ref, old in remote.refs.items() if now.get(ref) == old != others.get(ref)]
     for ref in stale:
         message = _(

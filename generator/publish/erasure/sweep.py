@@ -52,7 +52,9 @@ from generator.publish.storage.release_folders import (
 )
 from generator.publish.storage.village_trees import garbage_collect
 
+# Ends each warning, so that a client can recognise an incomplete purge in the output of the server's hook.
 LEFT_OVER = "[purge-left]"
+# A file in the git folder that lists the purges for which the repository has been cleaned.
 _MARKER_FILE = "cunwu-swept"
 
 

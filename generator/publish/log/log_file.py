@@ -49,11 +49,13 @@ from generator.read.registers.receipt_store import ERASED, erasure_reasons
 _QUERY = "application/timestamp-query"
 _SECONDS = 20
 _LARGEST = 1 << 20
+# A git pathspec for the log, its signatures and its time stamps.
 _FILES = f"{LOG.partition('.')[0]}*"
 SKIP_CI = "[skip ci]"
 # Distinguishes our commits of the log from those made by hand. Up to 0.4.0, only ``SKIP_CI`` did.
 ENTRY_TRAILER = "Log-Entry: "
 _TRIES = 5
+# Precedes the "seal" in a commit message: the value against which a restored build cache is verified.
 _SEAL = "\nCache: "
 
 
@@ -191,6 +193,7 @@ def purge_lines(
     notes = [note for note in county_erasures(root, private) if note.digest not in logged]
     if not notes:
         return
+    # The entry of an erasure changes no file, and repeats the hash of the last published site.
     blank = log.entry_for(manifest, state_after(log.entries), moment)
     blank = replace(blank, site=log.entries[-1].site if log.entries else START)
     authors = authors_by_path(root, served, manifest.facts.get("commit", ""), pushes).get(ERASED, set())

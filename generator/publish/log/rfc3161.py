@@ -14,7 +14,9 @@ from generator.core.language import N_, _, translate_message
 from generator.core.system.run_program import run_program
 from generator.core.values.finding import SetupError
 
+# A line of OpenSSL's output, such as "Time stamp: Mar 5 08:15:00 2026 GMT".
 _TIME = re.compile(r"^Time stamp: (\w{3} +\d{1,2} \d\d:\d\d:\d\d)(?:\.\d+)? (\d{4}) GMT$", re.M)
+# A line of OpenSSL's hex dump of the stamped hash, such as " 0000 - 3a 7f …".
 _DUMP = re.compile(r"^ {4}[0-9a-f]{4} - ((?:[0-9a-f]{2}[ -]?)+)", re.M)
 # Phrases in OpenSSL's output, each with our message for it.
 _CAUSES = (

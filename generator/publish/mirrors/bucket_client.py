@@ -16,6 +16,7 @@ from generator.publish.mirrors.bucket_keys import BucketKeys, environment_keys
 from generator.publish.mirrors.bucket_objects import BOOKKEEPING, STAGED, BucketObject
 from generator.publish.storage.precompress import gunzip
 
+# The timeouts for connecting and for reading, in seconds.
 _CONNECT = 10
 _READ = 60
 _ATTEMPTS = 5

@@ -36,6 +36,7 @@ class BucketObject:
     key: str
     source: Path
     digest: str
+    # The Content-Type and the Cache-Control header, and whether the content is uploaded gzipped.
     kind: str
     caching: str
     is_packed: bool
@@ -126,6 +127,7 @@ class SyncPlan:
 
     steps: tuple[tuple[BucketObject, ...], ...]
     gone: tuple[str, ...]
+    # The number of objects that are up to date.
     same: int
 
 

@@ -1,4 +1,8 @@
-"""Records where the site was mirrored, so that every publication and purge reaches every copy."""
+"""Records where the site was mirrored, so that every publication and purge reaches every copy.
+
+The "target" is the folder on this machine that holds the releases. A mirror is "noted" once it is listed in
+the target's file ``NOTE``.
+"""
 
 from __future__ import annotations
 

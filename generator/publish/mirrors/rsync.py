@@ -14,6 +14,7 @@ from generator.core.language import _
 from generator.core.system.run_program import run_program
 from generator.core.values.finding import SetupError
 
+# An address such as user@host:/srv/site. The host may be an IPv6 address in brackets.
 _ADDRESS = re.compile(
     r"(?P<host>([A-Za-z0-9._-]+@)?([A-Za-z0-9][A-Za-z0-9.-]*|\[[0-9a-fA-F:]+\])):(?P<path>/.+)"
 )
@@ -51,6 +52,7 @@ for other in replaced [0-9][0-9][0-9][0-9][0-9][0-9]*-{digits}; do
     [ "$other" = {name} ] || rm -rf "$other"
 done
 """
+# The status with which the remote scripts exit if the folder is not marked as ours.
 _NOT_OURS = 44
 
 

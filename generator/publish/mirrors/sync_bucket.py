@@ -86,6 +86,7 @@ def mirror(folder: Path, bucket: Bucket, list_pattern: str, withheld: Container[
             return SyncResult(put=0, gone=0, same=same, sent=0, staged=0)
         _put_index(bucket, INDEX, _marked_uncertain(bucket_index, todo, [*changed, *vanished]).content())
         uploader.put(todo.steps[0])
+        # The portal's former keys, which are deleted at the end.
         stray = set(todo.gone)
         villages = []
         for manifest_path in changed:

@@ -327,6 +327,7 @@ def _unsigned_commit_findings(
     for commit in reversed(commits):
         parent = commit.parents[0] if commit.parents else commit.id
         allowed = repository.read([f"{parent}:{prefix}{SIGNERS}"])[0]
+        # Unless an earlier commit of this push changed the signers, use those of the trusted commit.
         allowed = current if allowed == at_base else allowed
         if len(commit.parents) < 2 and not repository.signer_of(commit.id, allowed or b""):
             path = commit.changes[0].path if commit.changes else prefix + SIGNERS

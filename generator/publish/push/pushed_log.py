@@ -18,6 +18,7 @@ def foreign_log_lines(repository: Repository, before: str, tip: str, prefix: str
     server that has published, and that was installed as the only writer of its log.
     """
     names = [f"{commit}:{prefix}{LOG}" for commit in (before, tip)]
+    # Both commits have the same log.
     if len(set(repository.blobs(names))) == 1:
         return []
     if git_output(repository.repo_root, "config", "--type=bool", "cunwu.ownlog") != "true":
@@ -31,6 +32,7 @@ def foreign_log_lines(repository: Repository, before: str, tip: str, prefix: str
     old, new = ((content or b"").splitlines() for content in repository.read(names))
     count = len(served)
     in_work_tree = _lines_at(Path(work or "", prefix, LOG))
+    # Accept the entries beyond the served ones only if the server already has the same ones.
     if any(new[count:] == known[count : len(new)] for known in (old, in_work_tree)):
         return []
     return [Finding.of("push-log", Place(prefix + LOG, count + 1))]

@@ -1,4 +1,8 @@
-"""Refuses a push after which the county could not be built."""
+"""Refuses a push after which the county could not be built.
+
+The "set-up" is the county's configuration: its settings, schemas, theme and custom pages. A "place file" is a
+village.yaml or a township.yaml.
+"""
 
 from __future__ import annotations
 
@@ -25,6 +29,7 @@ def require_sound_setup(repo_root: Path, old: str, new: str, *, prefix: str = ""
     the repository, with a trailing slash.
     """
     repository = Repository(repo_root)
+    # Git passes an id of zeros for a branch that did not exist.
     before = repository.find(old) if old.strip("0") else None
     tip = repository.find(new)
     if tip is None:
@@ -82,4 +87,5 @@ def _blobs(repository: Repository, commit: str, names: list[str]) -> dict[str, s
     command = ("ls-tree", "-r", "-z", commit)
     listed = run_git(repository.repo_root, *command, "--", *names)
     entries = (line.partition("\t") for line in listed.decode("utf-8", "surrogateescape").split("\0"))
+    # The metadata are the mode, the type and the id. A regular file's mode starts with 100.
     return {path: metadata.split()[2] for metadata, _tab, path in entries if metadata.startswith("100")}

@@ -107,6 +107,8 @@ def _check_reviewed_merge(
     )
     names = {repository.signer_of(other.id, signers or b"") for other in merged}
     roles = {plain_role(role) for other in (commit, *merged) for role in other.trailers.preparers} - {""}
+    # Refuse if the reviewer signed or prepared any of the work, or if nobody else is known to have prepared
+    # it.
     if reviewer.name in names or plain_role(reviewer.role) in roles or (not merged and not roles):
         code = "sign-off-own" if merged or roles else "sign-off-missing"
         yield Finding.of(code, Place(sorted(changed)[0]), commit=commit.short)
@@ -182,6 +184,7 @@ def _is_earlier_version(repository: Repository, commit: Commit, path: str, blob:
         *("log", "--format=", "--raw", "--no-abbrev", "--no-renames", "-m", commit.parents[0]),
         *("--", f":(top,literal){path}"),
     )
+    # The third and fourth fields of a raw line are the file's old and new blob.
     return any(blob.oid in line.split()[2:4] for line in (listed or "").split("\n") if line.startswith(":"))
 
 

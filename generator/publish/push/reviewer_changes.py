@@ -2,6 +2,10 @@
 
 An administrator may change these lists at will. Anybody else may bring an admission that a reviewer of the
 same places signed. The server's own desk may admit and retire reviewers without a signature.
+
+An "admission" is a commit that adds a reviewer to people.yaml and the reviewer's key to allowed_signers.
+"Places" are the folders for which a person is responsible. The "desk" is the web application for clerks and
+reviewers.
 """
 
 from __future__ import annotations
@@ -19,6 +23,7 @@ from generator.publish.push.review_signatures import SIGNERS
 
 _REVIEWER = "reviewer"
 _SIGNER = "signer"
+# A public Ed25519 key, which is always 68 characters in base64.
 _KEY = re.compile(r"ssh-ed25519 [A-Za-z0-9+/]{68}")
 
 

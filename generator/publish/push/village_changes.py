@@ -6,6 +6,7 @@ from generator.core.config.people import EVERYWHERE, People
 from generator.core.config.permissions import Permissions
 from generator.core.git.repository import Repository
 
+# Each file is given as its number of folders below the content root, and its name.
 _TOWNSHIP = (1, "township.yaml")
 _VILLAGE = (2, "village.yaml")
 _REGISTER = (2, "publications.csv")

@@ -46,12 +46,12 @@ _VILLAGE_FILES = ("village.yaml", "township.yaml", "publications.csv", BANK_MARK
 class KeepReason(Enum):
     """Why the built site cannot replace a village's pages."""
 
-    GONE = "gone"
-    TAKEN = "taken"
-    RECORDS = "records"
-    UNBUILT = "unbuilt"
-    ROLLBACK = "rollback"
-    UNREACHED = "unreached"
+    GONE = "gone"  # the repository no longer has a village with this slug
+    TAKEN = "taken"  # another village claims the slug
+    RECORDS = "records"  # a published record no longer gets a page
+    UNBUILT = "unbuilt"  # the village was not built
+    ROLLBACK = "rollback"  # a rollback is still in force
+    UNREACHED = "unreached"  # the private repository could not be reached
 
 
 class KeptVillage(NamedTuple):
@@ -242,6 +242,7 @@ class SiteChange:
         slug = self.slugs.get(self.folder_of(path))
         if slug is None:
             return False
+        # The other paths that this record could have: in another format, or in another item's folder.
         twins = {f"{record_key(path)}.{suffix}" for suffix in FORMATS} - {path}
         twins.add(in_other_folder(path, self.config))
         if any(twin in self.records or twin in self.logged for twin in twins):

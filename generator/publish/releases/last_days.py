@@ -20,6 +20,7 @@ from generator.publish.storage.village_trees import TREES, VillageTree
 # date. That folder has empty marker files for each date on which the list may be served.
 PATHS = "paths"
 DAYS_SUFFIX = ".until"
+# The suffix of the marker for the hours from 16:00 GMT, when the next day has already begun in China.
 EVENING = "-16"
 _DAYS = "days"
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")

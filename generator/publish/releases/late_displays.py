@@ -1,4 +1,7 @@
-"""Reports the lists that a publication puts online later than their registered first day."""
+"""Reports the lists that a publication puts online later than their registered first day.
+
+For the "aspects" of a record, see ``core.values.shown_records``.
+"""
 
 from __future__ import annotations
 

@@ -217,9 +217,11 @@ def publish_site(
         )
         entry = log.entry_for(plan.manifest, plan.records, moment)
         require_due_lists(registers, county.villages, entry.as_of, options.day)
+        # Whether the log's last entry can stand, without a new one, if the site turns out to be unchanged.
         may_repeat = options.only_changes and log == stored_log and not _needs_line(config, log, entry)
         # A CI pipeline starts with an empty target each time, so only the log shows whether anything changed.
         is_empty = may_repeat and change.served is None
+        # The manifest of the log's last entry if the same files were built again, otherwise None.
         logged = logged_manifest(config, plan.manifest, log.entries[-1]) if is_empty else None
         line = log.entries[-1] if logged else entry
         name = name_of(line.number, line.site)

@@ -54,9 +54,11 @@ def committed_tree(content: Path) -> str:
         return ""
     options = ("--porcelain", "-z", "--no-renames", "--untracked-files=all", "--ignored")
     for entry in run_git(content, "status", *options, "--", ".").split(b"\0")[:-1]:
+        # Any change disqualifies the tree, except an ignored file ("!!") whose name starts with a dot.
         if not (entry.startswith(b"!!") and entry.rpartition(b"/")[2].startswith(b".")):
             return ""
     index = b"\0" + run_git(content, "ls-files", "-z", "-v", "--stage")
+    # Every entry must be a regular file (mode 100...) that git checks for changes (tag "H").
     return tree if index.count(b"\0H 100") == index.count(b"\0") - 1 else ""
 
 

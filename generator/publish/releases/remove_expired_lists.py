@@ -166,6 +166,7 @@ def _tree_without(
             ended.append(displayed)
         may_mask = not registers.hides_more(displayed.item, displayed.stem, is_displayed=False)
         commitment = f"{slug}/data/{file_name(displayed.item, displayed.stem)}{COMMITMENT_SUFFIX}"
+        # Whether the replacement files that the build prepared for the list's end can be used.
         fits = not is_early
         for path in (*displayed.paths, commitment):
             left.pop(path, None)

@@ -78,4 +78,5 @@ def folder_of(path: str) -> str:
     top_folder, _slash, rest = path.partition("/")
     if top_folder == COUNTY:
         return top_folder
+    # A file directly in a township's folder belongs to the township's own office.
     return f"{top_folder}/{rest.partition('/')[0] if '/' in rest else TOWNSHIP}"

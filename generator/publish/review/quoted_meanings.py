@@ -1,4 +1,8 @@
-"""Describes changes of meaning, and gives records titles, without quoting any free text."""
+"""Describes changes of meaning, and gives records titles, without quoting any free text.
+
+A "meaning" is a change that the edited cells do not show (see ``compare.changes.meanings``). See
+``quoted_rows`` for why a comment repeats no free text.
+"""
 
 from __future__ import annotations
 

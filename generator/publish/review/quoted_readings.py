@@ -1,4 +1,8 @@
-"""The readings of new records, without the free text that the commit hook may print."""
+"""The readings of new records, without the free text that the commit hook may print.
+
+A "reading" is a short summary of what the program read in a record, such as a ledger's income, spending and
+balance. See ``quoted_rows`` for why a comment repeats no free text.
+"""
 
 from __future__ import annotations
 

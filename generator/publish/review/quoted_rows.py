@@ -27,6 +27,7 @@ from generator.read.formats.cells.article_numbers import read_label
 from generator.read.formats.cells.header_names import SERIAL
 
 _NO_LETTERS = re.compile(r"[\W\d]+")
+# The field for a column that the schema does not know. None of its cells is quoted.
 _FREE_TEXT = Field("", "string", {})
 
 
@@ -124,6 +125,7 @@ class QuotedRows:
         if cell.column == LIST_DIGEST or is_quotable(cell.before, self._field(cell.column)):
             return False
         is_personal = redact_text(cell.before, cell.column) != cell.before
+        # Ignoring digits and punctuation, the old text must still be part of the new one.
         return is_personal or _NO_LETTERS.sub("", cell.before) not in _NO_LETTERS.sub("", cell.after)
 
     def _cells(self, row: RowAt) -> dict[str, str]:
@@ -219,6 +221,7 @@ class QuotedRows:
     def _heading(self, column: str) -> str:
         if column in (LIST_COUNT, LIST_DIGEST):
             return translate_message(str(column))
+        # The count "1" selects the singular of a heading that is also a unit.
         return translate_term(column, "1") if column in self._fields else _("Other content")
 
 

@@ -57,6 +57,7 @@ class RequestReasons:
 
     def _causes(self, change: RecordChange, record_versions: list[FileVersion]) -> Iterator[FileVersion]:
         """Yield the commits with a reason that changed a record without writing one of its cells."""
+        # The village's folder, two levels above the record.
         folder = change.key.rsplit("/", 2)[0]
         paths = [] if any(version.reason for version in record_versions) else list(change.sources)
         if Cause.MAPPING in change.causes:

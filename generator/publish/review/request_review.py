@@ -1,4 +1,7 @@
-"""Gathers what a merge request changes and adds, one village at a time."""
+"""Gathers what a merge request changes and adds, one village at a time.
+
+A "reading" is a short summary of a new record (see ``quoted_readings``).
+"""
 
 from __future__ import annotations
 

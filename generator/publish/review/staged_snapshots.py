@@ -43,6 +43,7 @@ class StagedSnapshots:
         self.lacking: set[str] = set()
         former = dict(self._former_blobs())
         self._former = {path: blob for path, blob in former.items() if path.startswith(f"{self._content}/")}
+        # A changed file outside the content folder is a schema.
         self._catalogue = self._former_catalogue() if former != self._former else None
         # The items whose columns differ from those in the base.
         self._redefined = set(_redefined_items(self._catalogue, config.catalogue))
@@ -114,6 +115,7 @@ class StagedSnapshots:
         folders = (f":(literal){self._content}", SCHEMA_FOLDERS[0])
         options = ("--cached", "-M", *_RAW)
         fields = self._git("diff", *options, self._commit, "--", *folders)
+        # Zipping the iterator with itself reads two fields at a time. A rename has a third, the new path.
         for head, path in zip(fields, fields, strict=True):
             mode, _new_mode, blob, _new_blob, status = head.removeprefix(":").split()
             if is_compared(path):

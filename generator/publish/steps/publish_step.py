@@ -137,6 +137,7 @@ def print_refusal(refusal: ReleaseProblems, console: Console) -> None:
 def _changed_pages(config: CountyConfig, county: County, result: PublishResult) -> Iterator[str]:
     """Yield the pages of the records that a publication added or changed, in the user's edition."""
     slugs = {village.folder: village.slug for village in county.villages}
+    # A removed file has no digest, and is skipped.
     for path in filter(result.entry.changes.get, result.entry.changes):
         record = stored_subject(path, config)
         page = f"{slugs.get(record.village)}/{record.name}/{record.stem}/"

@@ -1,4 +1,8 @@
-"""Prints the readings of the records that a publication added or changed."""
+"""Prints the readings of the records that a publication added or changed.
+
+A "reading" is a short summary of what the program read in a record, such as a ledger's income, spending and
+balance.
+"""
 
 from __future__ import annotations
 

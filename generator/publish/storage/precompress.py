@@ -138,6 +138,7 @@ _compressed_asset = lru_cache(maxsize=64)(_compressed)
 
 def gunzip(packed: bytes, most: int) -> bytes | None:
     """Return what a gzip file holds; None where it is broken or holds more than ``most`` bytes."""
+    # 31 selects the gzip format with the largest window.
     decompressor = zlib.decompressobj(wbits=31)
     try:
         content = decompressor.decompress(packed, most + 1)

@@ -25,6 +25,7 @@ LAST_DAYS = ".until"
 # The lock file that is held during a publication or a rollback.
 LOCK = ".lock"
 _MARKER_FILE = ".cunwu-releases"
+# A release's folder, such as 000042-3fa9c1d07b5e: its log entry and the start of its manifest's hash.
 _NAME = re.compile(r"(?P<number>[0-9]{6,})-[0-9a-f]{12}")
 
 

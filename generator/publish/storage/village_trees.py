@@ -30,7 +30,9 @@ _METADATA = "about.json"
 _GIT = "git.json"
 # A tree's name holds this many hex digits of its manifest's root: enough to rule out collisions.
 _DIGITS = 32
+# The start of a release's link to a tree, such as ../../villages/<tree>/files/.
 _LINK = re.compile(rf"(\.\./)+{TREES}/(?P<tree>[^/]+)/{_FILES}/")
+# A tree's folder: <village>-<root>, followed by a turn such as ".1" unless that is 0.
 _NAME = re.compile(r"(?P<stem>[^.].*-[0-9a-f]{32})(\.(?P<turn>[0-9]+))?")
 # The fields of ``TreeMetadata`` that are stored under a different key in about.json.
 _STORED_KEYS = {"rules_digest": "mark"}

@@ -65,6 +65,7 @@ def unsaved_files(folder: Path, paths: Sequence[Path]) -> list[str]:
         entries += run_git(folder, *status, "--untracked-files=all", "--ignored", "--", *inside)
     unsaved = []
     for entry in filter(None, entries.decode("utf-8", "replace").split("\0")):
+        # An entry is a two-character status, a space and the path. The status "!!" means ignored.
         name = entry[3:]
         is_ignored = entry.startswith("!!")
         if not is_ignored or _is_record(Path(name)):
@@ -73,4 +74,5 @@ def unsaved_files(folder: Path, paths: Sequence[Path]) -> list[str]:
 
 
 def _is_record(path: Path) -> bool:
+    # Office programs start the names of their lock files with "~$".
     return path.suffix.lower() in _RECORDS and not path.name.startswith((".", "~$"))

@@ -40,6 +40,7 @@ class SiteParts:
         self.changed: list[str] = []
         self.extra: list[str] = []
         self._names: dict[str, PackedPaths] = defaultdict(PackedPaths)
+        # The path of each village's manifest, by the village's folder.
         self._homes = {
             manifest_name.rpartition("/")[0]: manifest_name for manifest_name in site_manifest.parts
         }

@@ -29,6 +29,7 @@ from generator.render.parts.commitment_text import commitment_values
 
 Read = Callable[[str], bytes | None]
 _PAGE = "/index.html"
+# The large figure on a list's page, after any currency sign, such as 12,500.00.
 _TOTAL = re.compile(r'<p class="big">[^<\d-]*(-?\d[\d,]*(?:\.\d+)?)')
 _TAG = re.compile(r"<[^>]*>")
 
@@ -109,6 +110,7 @@ def _replacements(entries: Sequence[LogEntry]) -> dict[str, bool]:
         current |= changed
         on_display |= states
         for path, digest in changed.items():
+            # True unless this is the first commitment that the log has for the list.
             if digest and firsts.setdefault(path, digest) != digest:
                 was_displayed[digest] = False
         for path in (*changed, *states):

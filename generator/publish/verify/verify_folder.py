@@ -242,6 +242,7 @@ def _verify_village_lists(
     except StatUnreliableError:
         stats_digest = ""
     if cached is not None and stats_digest == cached[0]:
+        # The cache has the number of lists, and None stands for a list that matches its commitment.
         return stats_digest, (None,) * cached[1], False
     return stats_digest, verify_lists(reader, village), True
 

@@ -281,6 +281,7 @@ def verify_corrections(read: Read, entries: Sequence[LogEntry], display_path: st
     manifest = manifest_of_site(read) if replaced else None
     if manifest is None:
         return
+    # The villages' folders in the site.
     homes = [part.rpartition("/")[0] for part in sorted(manifest.parts)]
     lists = [content for home in homes if (content := read(f"{home}/{REPLACED_VERSIONS}")) is not None]
     if not lists:

@@ -70,6 +70,7 @@ def write_portal(
 
     folders = {PORTAL: context.site, AUDIT: context.audit}
     intact = {name for name, folder in folders.items() if is_unchanged(folder, sites.get(name).stats)}
+    # The sites to rewrite, because their files or their inputs changed.
     stale = [name for name in folders if name not in intact or sites.get(name).source_digest != inputs[name]]
     if worklists is None and AUDIT in stale:
         stale.remove(AUDIT)

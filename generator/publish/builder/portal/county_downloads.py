@@ -15,6 +15,7 @@ from generator.render.portal.downloads_page import DOWNLOADS, SQLITE, TABLES, Do
 
 # Fixed date and permissions keep the ZIP the same from build to build.
 _DAY = (1980, 1, 1, 0, 0, 0)
+# ZIP stores the Unix mode in the upper 16 bits, and calls Unix system 3.
 _READABLE = 0o644 << 16
 _UNIX = 3
 _PIECE = 1 << 20

@@ -43,6 +43,7 @@ class SiteTarget(NamedTuple):
 
     name: str
     folder: Path
+    # The cache entries of all sites.
     states: BuiltSites
 
 

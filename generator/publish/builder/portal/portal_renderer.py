@@ -1,4 +1,8 @@
-"""Plans the page groups of the portal and the audit site; a page is rendered only when it is written."""
+"""Plans the page groups of the portal and the audit site; a page is rendered only when it is written.
+
+A "page group" is a set of files with the same inputs (see ``page_groups``). An "edition" is the audit site in
+one language. ``site.top`` is the folder of a further language, and "" for the main one.
+"""
 
 from __future__ import annotations
 

@@ -28,6 +28,7 @@ def sitemap_group(
     """
     site_url = config.settings.site_url
     if not site_url or SITEMAP in portal_paths:
+        # Calling ``tuple`` gives no files.
         return PageGroup(SITEMAP, "none", tuple)
     files = (
         portal_sitemap(site_url, _page_urls(config, portal_paths)),

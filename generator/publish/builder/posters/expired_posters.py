@@ -41,6 +41,7 @@ def clear_posters(root: Path, today: date) -> Iterator[Path]:
     for path in paths:
         # Outside the default folder, leave a file alone if someone has overwritten it since.
         is_ours = str(path) in usual or _sha256(path) == notes[str(path)]
+        # The file name ends in the paper size, such as "-a4", which is cut off.
         if is_ours and _is_over(path.stem.rpartition("-")[0], registers, today):
             path.unlink()
             yield path

@@ -48,6 +48,7 @@ class Poster:
     pages: int
     is_held_back: bool
     is_closed: bool  # whether the list's names are omitted
+    # Whether the poster leaves out some rows.
     is_cut: bool
     missing: str  # the characters that no font covers
     is_list: bool = False  # whether it shows a list of persons

@@ -30,6 +30,7 @@ _FAILURE_LIMIT = 3
 # Dask fails every task queued on a worker that dies, so only a repeated death is the village's own fault.
 _KILLED_WORKER_PENALTY = 2
 _RESTART_TIMEOUT = 30
+# The largest number of villages in one batch.
 LARGEST = 24
 
 _lock = threading.Lock()

@@ -36,6 +36,7 @@ class ProcessPool(NamedTuple):
         from generator.render.mkdocs.mkdocs_config import config_class
 
         # Load shared modules once, before the workers fork.
+        # A village that was never built has no root hash in its cache entry.
         has_new_village = not all(job.former.root for job in tasks)
         if has_new_village:
             config_class()
