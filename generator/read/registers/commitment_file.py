@@ -1,4 +1,8 @@
-"""Reads and writes list commitments (public salted hashes) and their private salts."""
+"""Reads and writes list commitments (public salted hashes) and their private salts.
+
+A commitment has the list's number of ``rows``, its ``totals`` and its hash, ``root``. ``standard`` and
+``rates`` give the rates of payment by unit.
+"""
 
 from __future__ import annotations
 

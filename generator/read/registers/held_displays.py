@@ -3,6 +3,8 @@
 A hold lasts only while the run's note has it. A moved last day is permanent, so it is also read from the log.
 
 Use a row's ``online_until``, and not its ``posted_to``, to decide whether names may be online.
+
+A *posting* is one display period of a list. A *hold* keeps its names offline although the period has begun.
 """
 
 from __future__ import annotations

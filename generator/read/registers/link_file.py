@@ -19,6 +19,7 @@ from generator.read.formats.cells.date_parser import read_stored_day
 from generator.read.formats.csv_text import format_csv, headed_rows
 from generator.read.formats.side_files import known_headings
 
+# Row number, date, amount, linked contract, meeting's resolution, who entered the link, and when.
 HEADER = ("序号", "日期", "金额", "关联", "决议", "填写人", "填写日")
 
 

@@ -82,6 +82,7 @@ def _read(section: Section, versions: Sequence[DisclosureItem]) -> ColumnMapping
     targets = {}
     for heading in columns.names():
         written = columns.text(heading, "")
+        # ``HEADER[4:]`` are the columns of a ledger's parties.
         name = _column_called(written, [*field_names, *HEADER[4:], SINGLE_AMOUNT], versions)
         if written and not name:
             columns.fail(_("There is no column “{key}”").format(key=written), heading)

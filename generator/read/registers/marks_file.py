@@ -12,6 +12,7 @@ from generator.core.values.finding import Finding, Place
 from generator.read.formats.cells.date_parser import read_month, read_stored_day
 from generator.read.formats.side_files import language_of_file, named_cells, side_file
 
+# The columns, in the order of the fields of ``Mark``.
 HEADER = ("期间", "主体", "对账日期", "校验值", "以后入账", "靠说明的")
 
 

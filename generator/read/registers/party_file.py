@@ -28,6 +28,7 @@ from generator.read.formats.cells.party_headings import PAYEE, PAYER, PLACES, pa
 from generator.read.formats.csv_text import format_csv, headed_rows
 from generator.read.formats.side_files import known_headings, language_of_file, side_file
 
+# Row number, date, description and amount, followed by the parties.
 HEADER = ("序号", "日期", "摘要", "金额", *PARTY_COLUMNS)
 # The columns for the former payee, handler and approver, whose names a later import replaced. They are
 # written only if a name was replaced.
@@ -101,6 +102,7 @@ def read_party_lines(content: bytes, year: int) -> list[PartyLine] | None:
     headings = _headings(rows[top])
     named = sorted((party, index) for index, cell in enumerate(rows[top]) if (party := party_headed(cell)))
     columns = [[headings.index(name)] if name in headings else [] for name in HEADER[:4]]
+    # The columns of the payee, the handler, the approver and the payer; see ``party_headings``.
     kinds = ((0, PAYEE), (1,), (2,), (PAYER,))
     columns += [[index for (_rank, party), index in named if party in kind_parties] for kind_parties in kinds]
     columns += [[headings.index(name)] if name in headings else [] for name in _FORMER]

@@ -23,6 +23,7 @@ from generator.read.tables.csv_file import canonical_csv, read_csv
 from generator.read.tables.row_doubts import PUNCTUATION
 from generator.read.tables.table_reader import TableReader
 
+# The columns for the period, the kind of entry and the note.
 PERIOD = "期间"
 KIND = "类型"
 NOTE = "说明"

@@ -13,6 +13,7 @@ from generator.core.values.resource import WordLine
 from generator.read.formats.side_files import language_of_file, named_cells, side_file
 from generator.read.grids.titles.title_answers import is_acceptance
 
+# Item, column, the village's word, and the standard word that it counts as.
 HEADER = ("项目", "列", "写法", "算作")
 
 
@@ -94,5 +95,6 @@ def _named(line: WordLine, names: Names, catalogue: Catalogue) -> WordLine:
 
 def added_words(before: bytes | None, after: bytes | None) -> tuple[WordLine, ...]:
     """Return the rows that ``with_words`` appended between two versions of words.csv."""
+    # Each test consumes the iterator, so the earlier rows are matched in order.
     earlier = iter(read_words(before))
     return tuple(line for line in read_words(after) if line not in earlier)

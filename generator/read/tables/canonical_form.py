@@ -74,6 +74,7 @@ def read_canonical(
 ) -> tuple[Table, list[Finding]] | None:
     """Parse the result of ``plain_columns``; return None if any cell may be invalid or not canonical."""
     schema = reader.schema
+    # In publications.csv, a spreadsheet may have turned a period (期间) into a date.
     if schema.rows.monthly_items is not None and _DATE_FOR_PERIOD.search(",".join(texts["期间"])):
         return None
     if any(field.default in texts.get(field.name, ()) for field in schema.fields if field.default):

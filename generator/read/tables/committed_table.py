@@ -2,6 +2,9 @@
 
 This uses the same table reader as the importer. Nobody is there to answer the reader's questions, so they are
 reported as errors.
+
+A *reading* (``TableReading``) is the result for one table of the file, or for one of its accounts. The
+``grids`` package defines *claim*, *block* and *book*.
 """
 
 from __future__ import annotations

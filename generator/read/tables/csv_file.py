@@ -1,6 +1,9 @@
 """Reads a table, by a fast path if it is in the canonical form, or else by the full table reader.
 
 A YAML table is converted to CSV first, so every function here takes the bytes of either format.
+
+A ``SavedTable`` holds a file's cells in canonical spelling, before they are validated. Its *mistakes* are the
+errors with which a table can still be read; see ``row_doubts``.
 """
 
 from __future__ import annotations

@@ -60,6 +60,7 @@ def leading_post(text: str) -> str:
 def post_of_winner(sought: str, won: str) -> str:
     """Return the post of a candidate who ran for ``sought`` and won ``won``; "" if they conflict."""
     post = leading_post(sought)
+    # Two spellings are one post if they end alike, and both or neither is a deputy's (副).
     if post[-2:] == won[-2:] and ("副" in post) == ("副" in won):
         # Keep the spelling that the other candidates share.
         return sought

@@ -88,6 +88,7 @@ def row_doubt(
         ).format(answer=answer)
     # Suggest labelling the row rather than deleting it. A labelled total or balance is checked, and so can
     # reveal a forgotten entry.
+    # Only a ledger has balances, so any other table is offered just the first label.
     words = _NAMES.get(role, ())[: None if sides else 1]
     names = _(" or ").join(_("“{about}”").format(about=translate_term(word)) for word in words)
     remedy = _("call it {names}").format(names=names) if names else _("delete the row")

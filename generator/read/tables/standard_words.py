@@ -1,4 +1,7 @@
-"""Finds the standard word for a category or a post that a village wrote in other words, or in English."""
+"""Finds the standard word for a category or a post that a village wrote in other words, or in English.
+
+``lines`` are the rows of the village's words.csv: item, column, the village's word and the standard word.
+"""
 
 from __future__ import annotations
 

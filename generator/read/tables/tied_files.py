@@ -1,4 +1,7 @@
-"""Refuses a new record whose bytes have several readings. A published record keeps its reading."""
+"""Refuses a new record whose bytes have several readings. A published record keeps its reading.
+
+A *reading* is the text that one encoding gives, and a file with several is a *tie*; see ``decode_text``.
+"""
 
 from __future__ import annotations
 

@@ -14,6 +14,7 @@ CURRENCY = MeaningWords("currency")
 YUAN = MeaningWords("yuan")
 YUAN_SIGNS = frozenset(("¥", "￥", "CNY", "RMB"))
 _CODE = lazy_regex(r"(?<![A-Za-z])[A-Z]{3}(?![A-Za-z])")
+# Groups: a minus, plus or bracket; a currency in front; the figure; a currency behind; a closing bracket.
 _SIGNED_FIGURE = lazy_regex(
     r"([-−+( ]*)([^-−+() 0-9]{0,3})([-−+() 0-9.,]{1,40})((?:[^-−+() 0-9][^-−+()0-9]{0,24})?)(\)?)"
 )
@@ -22,6 +23,7 @@ _SIGNED_FIGURE = lazy_regex(
 def split_currency(text: str) -> tuple[str, str]:
     """Return an amount without its currency, and that currency: "$ (5.00)" gives "(5.00)" and "$"."""
     match = _SIGNED_FIGURE.fullmatch(" ".join(text.split()))
+    # The currency must be on exactly one side of the figure.
     if match is None or bool(match[2]) == bool(match[4]):
         return text, ""
     sign = match[2] or match[4]
@@ -108,6 +110,7 @@ def _is_yuan(sign: str) -> bool:
 
 
 def _is_sign(character: str) -> bool:
+    # "Sc" is Unicode's category of currency symbols.
     return unicodedata.category(character) == "Sc"
 
 
@@ -116,6 +119,7 @@ def _is_currency(sign: str) -> bool:
     if _is_yuan(sign) or CURRENCY.value_of(sign) is not None:
         return True
     if not _CODE.fullmatch(sign):
+        # A symbol, alone or after capitals, as in US$.
         return _is_sign(sign[-1]) and (len(sign) == 1 or sign[:-1].isupper())
     # Imported late, because Babel's data is slow to load and few sheets have such a word.
     from babel.numbers import is_currency

@@ -2,6 +2,9 @@
 
 A text that only mentions money states nothing. That is the case if the words belong to a sum ("a grant of 5
 万元"), or if they are part of a sentence about something else ("exchange of US dollars").
+
+A *scale* is a word or a figure that multiplies the amounts, such as "thousands" or 10,000, and its *factor*
+is the multiplier. A *lead* is the words that introduce it, such as "in units of".
 """
 
 from __future__ import annotations
@@ -226,6 +229,7 @@ def _figure_beside(before: str, after: str) -> Decimal | None:
         if not rest and start.rstrip()[-1:].isdigit():
             scaled = start.rstrip()
     leading = "".join(takewhile(_FIGURE_CHARACTERS.__contains__, reversed(scaled)))[::-1]
+    # The figure in "Q1 USD" is a quarter.
     if scaled.removesuffix(leading).endswith("Q"):
         leading = ""
     trailing = "".join(takewhile(_FIGURE_CHARACTERS.__contains__, after.lstrip()))

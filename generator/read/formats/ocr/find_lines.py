@@ -20,6 +20,7 @@ _LINE_THRESHOLD = 0.5
 _GROWTH = 1.6
 _MIN_SIDE = 3
 _MAX_STRETCHES = 3_000
+# A stretch has a clear direction only if it is this many times longer than it is thick.
 _MIN_ASPECT = 4
 _SLANT_TOLERANCE = math.radians(2.5)
 _MAX_RUNS = 300_000
@@ -55,6 +56,7 @@ class Stretches:
         if not len(self.owner):
             return
         angles, lengths, is_long = _axes(self.owner, self.rows, self.starts, self.ends)
+        # The angle to the nearer of two axes: along the lines, or across them.
         deviation = (angles - self.slant + math.pi / 4) % (math.pi / 2) - math.pi / 4
         is_remaining = is_long & (np.abs(deviation) > _SLANT_TOLERANCE)
         while is_remaining.any():
@@ -158,6 +160,7 @@ def _connected(
     counts = np.searchsorted(rows * stride + starts, (rows - 1) * stride + ends, "right") - first
     lower = np.repeat(np.arange(len(rows)), counts)
     upper = np.repeat(first - np.cumsum(counts) + counts, counts) + np.arange(len(lower))
+    # Union-find: merge each pair of touching runs until both point to the same root.
     root = np.arange(len(rows))
     while (root[lower] != root[upper]).any():
         np.minimum.at(root, np.maximum(root[lower], root[upper]), np.minimum(root[lower], root[upper]))
@@ -175,6 +178,7 @@ def _axes(
     area = np.bincount(owner, lengths)
     x = np.bincount(owner, lengths * middle) / area
     y = np.bincount(owner, lengths * rows) / area
+    # The long axis is the principal component of the stretch's pixels.
     variance_x = np.bincount(owner, lengths * (middle**2 + (lengths**2 - 1) / 12)) / area - x**2 + 1e-6
     variance_y = np.bincount(owner, lengths * rows.astype(float) ** 2) / area - y**2 + 1e-6
     covariance = np.bincount(owner, lengths * middle * rows) / area - x * y

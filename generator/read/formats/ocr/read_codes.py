@@ -1,4 +1,7 @@
-"""Reads the QR codes and barcodes in a picture; wraps zxing-cpp."""
+"""Reads the QR codes and barcodes in a picture; wraps zxing-cpp.
+
+A *module* is one square of a QR code, or the narrowest bar of a barcode.
+"""
 
 from __future__ import annotations
 
@@ -78,6 +81,7 @@ def read_drawn_codes(shapes: Sequence[Shape], page: Box) -> tuple[Code, ...]:
 
 
 def _area(outline: Sequence[Corner]) -> float:
+    # The shoelace formula. The sign tells which way round the outline runs.
     return sum(x * outline[at - 1][1] - y * outline[at - 1][0] for at, (x, y) in enumerate(outline)) / 2
 
 

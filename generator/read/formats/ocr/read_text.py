@@ -2,6 +2,9 @@
 
 The whole picture is straightened by one angle, that of its longest lines, so every line is an upright box.
 What cannot be read that way is read again, turned or set close together.
+
+A *turn* is a number of quarter turns to the left, and *sureness* is a confidence from 0 to 1. ``find_lines``
+defines *stretch*.
 """
 
 from __future__ import annotations
@@ -29,8 +32,10 @@ _WIDEST = 2_400
 _NARROWEST = 48
 _MIN_SIDE = 640
 _LONGEST_SIDE = 1_280
+# Lines are detected in horizontal bands of this many pixels, which overlap.
 _BAND = 256
 _OVERLAP = 64
+# A picture with a smaller slant is not rotated.
 _STRAIGHT = math.radians(0.15)
 _MIN_CONFIDENCE = 0.85
 _SAMPLES = 4
@@ -49,6 +54,7 @@ _LEGIBLE = 0.6
 _WELL_READ = 0.96
 _CLOSE_SPACING = 0.56
 _INK_THRESHOLD = 200
+# A box counts as a line if one side is this many times longer than the other.
 _OBLONG = 1.3
 _MAX_SLANTS = 6
 _MIN_SINGLE_CHARS = 6

@@ -198,6 +198,7 @@ def open_picture(content: bytes) -> Image.Image:
                     backed = Image.new("RGBA", picture.size, "white")
                     backed.alpha_composite(picture.convert("RGBA"))
                     picture = backed
+                # Scale 16-bit grey to 8 bits: 65,535 / 257 = 255.
                 if picture.mode.startswith(("I", "F")):
                     picture = picture.convert("I").point(lambda grey: grey / 257).convert("L")
                 picture = picture.convert("RGB")

@@ -24,6 +24,7 @@ Numbers = NDArray[np.float64]
 _FAINTEST = 0.1
 # Ink also has at least this share of the darkness of the darkest ink near it.
 _OF_DARKEST = 0.36
+# The limits on a character's longer side, in pixels.
 _SMALLEST = 9
 _LARGEST = 120
 _MAX_BLOTS = 6_000
@@ -53,6 +54,7 @@ def find_spaced(picture: Image.Image) -> Iterator[SpacedCharacters]:
     longer = (blots[:, 2:] - blots[:, :2]).max(axis=1)
     blots = blots[(longer >= _SMALLEST) & (longer <= _LARGEST)][:_MAX_BLOTS]
     for is_column in (False, True):
+        # Swap x and y, so that a column is handled like a row.
         along = blots[:, [1, 0, 3, 2]] if is_column else blots
         for is_sideways in (False, True):
             for chain in _chains(along, is_sideways=is_sideways):
@@ -111,6 +113,7 @@ def _chains(blots: Numbers, *, is_sideways: bool) -> Iterator[Numbers]:
 
 def _pitch(centres: Numbers) -> float:
     steps = np.diff(centres)
+    # The usual step from one character to the next. Wider steps, as between groups, are left out.
     return float(np.median(steps[steps <= 1.4 * np.quantile(steps, 0.3)]))
 
 

@@ -19,6 +19,7 @@ from generator.read.formats.text_piece import Extracted, Piece, ReadingLimits, u
 # Extracts the text of a member, given its name and bytes.
 ReadMember = Callable[[str, bytes], Iterator[Extracted]]
 
+# An Office document has the first of these members, and an OpenDocument file the second.
 _OFFICE = ("[Content_Types].xml", "mimetype")
 _PROPERTIES = ("docProps/core.xml", "docProps/app.xml", "docProps/custom.xml", "meta.xml")
 # Printer settings hold no document text.

@@ -69,6 +69,7 @@ def _read(file: olefile.OleFileIO[Any], content: bytes, limits: ReadingLimits) -
 
 def _properties(file: olefile.OleFileIO[Any], name: str, names: dict[int, str]) -> Iterator[Extracted]:
     values = file.getproperties(name, convert_time=False)
+    # Property 1 is the code page. It is stored as a signed 16-bit number.
     page = values.get(1)
     encoding = _CODE_PAGES.get(page & 0xFFFF if isinstance(page, int) else 1252, "gb18030")
     for number, value in sorted(values.items()):

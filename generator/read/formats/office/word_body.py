@@ -1,4 +1,8 @@
-"""Reads a Word file as Word shows it with all changes accepted."""
+"""Reads a Word file as Word shows it with all changes accepted.
+
+In Word's XML, p is a paragraph, r a *run* of text in one format, and t its characters. tbl, tr and tc are a
+table, a row and a cell. A tag that ends in Pr holds properties, and shd is a background shading.
+"""
 
 from __future__ import annotations
 
@@ -37,6 +41,7 @@ _STRUCK = N_("struck-out words")
 _HIDDEN = N_("hidden words")
 _DELETED = N_("words deleted in a revision")
 _WHITE_WORDS = N_("white text")
+# White or nearly white: red, green and blue are each at least F0.
 _WHITE = lazy_regex("#?(?:F[0-9A-F]){3}|white", re.IGNORECASE)
 
 
@@ -74,6 +79,7 @@ def _children(element: Element, tags: tuple[str, ...]) -> Iterator[Element]:
     for child in element[:1] if element.tag == "AlternateContent" else element:
         if child.tag in tags:
             yield child
+        # The element rt holds a pronunciation guide above the text.
         elif not child.tag.endswith("Pr") and child.tag != "rt":
             yield from _children(child, tags)
 
@@ -221,6 +227,7 @@ class _WordReader:
 
     def _table(self, table: Element) -> Iterator[Block]:
         rows: list[list[str]] = []
+        # Each merge is top, left, bottom and right. ``above`` has the latest one that starts in each column.
         merges: list[list[int]] = []
         above: dict[int, list[int]] = {}
         buffer = _ParagraphBuffer()
@@ -283,7 +290,7 @@ def _lines(
 ) -> Iterator[Block]:
     """Yield each line of a paragraph, the first with its number; then what follows the paragraph."""
     lines = [line.strip() for line in buffer.text.split("\n") if line.strip()]
-    # An empty paragraph that has a number is the 序号 of a table's row.
+    # An empty paragraph that has a number is the row number (序号) in a table.
     if number is not None and number[0] and (lines or not buffer.behind):
         label, level = number
         first = lines.pop(0) if lines else ""

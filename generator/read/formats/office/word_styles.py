@@ -124,6 +124,7 @@ class WordNumbering:
             return _numeral(counts.get(index, 1), form or "decimal")
 
         pattern = setting_of(definition, "lvlText")
+        # In the pattern of a label, %1 to %9 stand for the current count at each level.
         return re.sub("%([1-9])", shown, f"%{level + 1}." if pattern is None else pattern[:40])
 
     def _start(self, name: str, level: int) -> int:
@@ -149,6 +150,7 @@ def _numeral(number: int, form: str) -> str:
         return ""
     if 0 < number <= len(_SERIES.get(form, "")):
         return _SERIES[form][number - 1]
+    # Word's "Legal" formats use financial numerals (壹), and its "Counting" formats ordinary ones (一).
     if "Legal" in form:
         return chinese_number(Decimal(number), "2")
     if "Counting" in form or form == "ideographDigital":

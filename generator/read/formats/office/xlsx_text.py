@@ -151,6 +151,7 @@ def _read_sheet(content: bytes, name: str, strings: list[str], used: set[int]) -
 
 
 def _cell_text(text: str, kind: str, strings: list[str], used: set[int]) -> str:
+    # A cell of type "s" holds an index into the shared strings, and one of type "n" holds a number.
     if kind == "s":
         number = int(text) if text.isdecimal() else -1
         if not 0 <= number < len(strings):

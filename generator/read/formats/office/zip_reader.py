@@ -12,6 +12,7 @@ from functools import partial
 from generator.read.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, ReadingLimits
 
 CHUNK = 1024 * 1024
+# Bits in the flags of a member.
 _ENCRYPTED = 0x1
 _UTF8_NAME = 0x800
 # A member's name, with its bytes or with the reason why it has none.
@@ -96,6 +97,7 @@ def gunzipped(content: bytes, limits: ReadingLimits) -> bytes:
     chunks: list[bytes] = []
     left, rest = limits.unpacked_bytes, content
     while rest.startswith(b"\x1f\x8b"):
+        # ``wbits=31`` selects the gzip format. A file may hold several streams in a row.
         stream = zlib.decompressobj(wbits=31)
         try:
             part = stream.decompress(rest, left + 1)

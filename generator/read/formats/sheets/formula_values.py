@@ -20,6 +20,8 @@ CellValue = Decimal | str | bool | None
 Lookup = Callable[[Address], CellValue]
 
 _MAX_LENGTH = 2_000
+# One token: a cell or a range with an optional sheet, a number, a quoted text, or a "sign". A sign is an
+# operator, a bracket, a comma, or a function's name with its opening bracket.
 _TOKEN = lazy_regex(
     r"""\s*(?:(?:(?:'(?P<quoted>(?:[^']|'')+)'|(?P<sheet>[\w.]+))!)?"""
     r"""(?P<first>\$?[A-Z]{1,3}\$?[0-9]+)(?::(?P<last>\$?[A-Z]{1,3}\$?[0-9]+))?(?![\w(])"""
@@ -81,6 +83,7 @@ def parse_formula(text: str, sheet: str) -> Term:
             raise FormulaError
         tokens.append(token)
         position = token.end()
+    # The parser pops tokens from the end of the list.
     tokens.reverse()
     term = _operation(tokens, sheet, 0)
     if tokens:

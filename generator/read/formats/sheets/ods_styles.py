@@ -12,6 +12,7 @@ from generator.read.formats.cells.number_format import (
 )
 
 _NUMBER_STYLES = ("number-style", "currency-style", "percentage-style", "date-style", "text-style")
+# The condition under which a part of a number format applies, such as "value()>=0".
 _CONDITION = lazy_regex(r"value\(\)(<=|>=|!=|<|>|=)(-?[0-9]+(?:\.[0-9]+)?)")
 _NO_LINE = ("none", "")
 _WHITE = "#ffffff"

@@ -17,6 +17,7 @@ from generator.read.formats.sheets.formula_values import (
     value_of,
 )
 
+# The most cells that are read to check the formulas of one workbook.
 _READ_LIMIT = 1_000_000
 _TOLERANCE = Decimal("0.006")
 

@@ -23,6 +23,7 @@ from generator.read.formats.text_piece import DAMAGED
 
 _HIDDEN_STATES = ("hidden", "veryHidden")
 _PLAIN = CellStyle()
+# The cell types that hold text. The others are "n" (number), "b" (boolean) and "e" (error).
 _TEXTS = ("s", "str", "inlineStr")
 _NUMBER = lazy_regex(r"-?[0-9]+(?:\.[0-9]+)?")
 _NOTES = lazy_regex(r"comments?[0-9]*\.xml$", re.IGNORECASE)
@@ -116,6 +117,7 @@ class _SheetReader:
         self._size.count_sheet(self._sheet)
 
     def _start(self, name: str, attributes: dict[str, str]) -> None:
+        # The element c is a cell, v its value, f its formula, and "is" and t its inline text.
         if name == "c":
             self._start_cell(attributes)
         elif name in ("v", "t"):

@@ -140,6 +140,7 @@ def is_on(attributes: dict[str, str]) -> bool:
 
 
 def _is_white(color: dict[str, str]) -> bool:
+    # In the default palette, 1 and 9 are white, and 2 and 10 are red.
     if _WHITE.fullmatch(color.get("rgb", "")) or color.get("indexed") in ("1", "9"):
         return True
     return color.get("theme") == "0" and not float(color.get("tint", "0"))
