@@ -1,4 +1,8 @@
-"""Lists all corrections for supervisors, each with the marks that the red flags on corrections give it."""
+"""Lists all corrections for supervisors, each with the marks that the red flags on corrections give it.
+
+In this module, a correction's ``flags`` are the keys of its marks, such as "late". A marked correction need
+not be on the worklist; see ``flags/corrections/correction_flag``.
+"""
 
 from __future__ import annotations
 

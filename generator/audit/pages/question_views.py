@@ -1,4 +1,7 @@
-"""Builds the views of one flag: an entry of the worklist, and the full view with its rows."""
+"""Builds the views of one flag: an entry of the worklist, and the full view with its rows.
+
+A flag is *gone* if it was asked about but is no longer raised. A *gap* only reports a missing link.
+"""
 
 from __future__ import annotations
 

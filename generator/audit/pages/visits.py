@@ -1,4 +1,7 @@
-"""Chooses the villages to visit next, each with its reason. The order is not a ranking."""
+"""Chooses the villages to visit next, each with its reason. The order is not a ranking.
+
+A *lot* is a village that is drawn at random. A village is *silent* if it has no recent ledger.
+"""
 
 from __future__ import annotations
 

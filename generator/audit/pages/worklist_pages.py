@@ -1,4 +1,8 @@
-"""Renders the worklist's pages, for the audit site and for the desk."""
+"""Renders the worklist's pages, for the audit site and for the desk.
+
+The *desk* is the web application for clerks and reviewers. A flag is *gone*, or ``unlisted``, if it was
+asked about but is no longer raised. A *gap* only reports a missing link.
+"""
 
 from __future__ import annotations
 
@@ -214,6 +218,7 @@ class WorklistPages:
     def _township_choices(self, here: Selection) -> list[PageLink]:
         kept = here if self._to.combines else Selection()
         townships = {"": _("All townships"), **self._worklist.townships}
+        # No choice is offered without townships, or with only one where the filters can be combined.
         if len(townships) <= 1 + self._to.combines:
             return []
         return [

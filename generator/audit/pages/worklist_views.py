@@ -120,7 +120,7 @@ class FlaggedReceiptView(NamedTuple):
 
 
 class FlaggedRowView(NamedTuple):
-    """A flagged row with its cells; ``place`` is its file and line."""
+    """A flagged row with its cells; ``place`` is its file."""
 
     anchor: str
     title: str

@@ -1,4 +1,8 @@
-"""The same name with the same unusual area on the lists of two villages."""
+"""The same name with the same unusual area on the lists of two villages.
+
+A *claim* is a name together with an area. An area is *unusual* if it is not a multiple of 0.1 mu, and few
+rows of its list have it.
+"""
 
 from __future__ import annotations
 

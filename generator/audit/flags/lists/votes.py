@@ -1,4 +1,7 @@
-"""The red flag on elections in which many votes were cast away from the polling place."""
+"""The red flag on elections in which many votes were cast away from the polling place.
+
+The columns are 参加投票 (voters), 流动票箱 (by mobile ballot box) and 委托投票 (by proxy).
+"""
 
 from __future__ import annotations
 

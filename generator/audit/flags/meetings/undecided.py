@@ -1,4 +1,7 @@
-"""Red flags on large payments that no meeting on record decided."""
+"""Red flags on large payments that no meeting on record decided.
+
+A *matter* is a group of payments that need one approval; see ``matters``.
+"""
 
 from __future__ import annotations
 
@@ -227,6 +230,7 @@ def _allowed(books: Books, matter: Matter) -> tuple[Decimal | None, bool]:
     return sum(filter(None, sums.values()), ZERO), is_read
 
 
+# Returns whether a matter is one project or category, and its meetings are cited for no other matter.
 def _is_alone(books: Books, matter: Matter) -> bool:
     is_one_thing = bool(matter.projects) or len({entry.category for entry in matter.entries}) == 1
     return is_one_thing and all(books.once(paid_under)[meeting] == [matter] for meeting in matter.meetings)

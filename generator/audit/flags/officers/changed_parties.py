@@ -74,6 +74,7 @@ def _trace_gone(books: Books, entry: LedgerEntry, former: Parties) -> str:
         return _("This entry's payee looked like a restaurant or liquor shop, and was changed.")
     cells = (former.handler, former.approver, now.handler, now.approver)
     handled, approved, handles, approves = (persons_in(books, cell, entry.day) for cell in cells)
+    # Somebody has both parts across the versions, but does not have both now.
     if (handled | handles) & (approved | approves) - (handles & approves):
         return _(
             "The same name was previously recorded as both handler and approver, "

@@ -1,4 +1,8 @@
-"""The red flag for monthly pay that counts more months than have passed."""
+"""The red flag for monthly pay that counts more months than have passed.
+
+The pay table's columns are 主体 (payer), 岗位 (post), 计算单位 (unit, here 月: months), 数量 (quantity) and
+发放金额 (amount paid).
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The red flag for more officers paid than the roster names."""
+"""The red flag for more officers paid than the roster names.
+
+The pay table's columns are 岗位 (post), 人数 (number of people), 计算单位 (unit), 数量 (quantity) and
+发放金额 (amount paid). ``_BODIES`` are the committees, the groups' leaders and the supervisors.
+"""
 
 from __future__ import annotations
 
@@ -30,6 +34,7 @@ _SEATS = ("主任", "委员")
 _COMMITTEES = ("村干部", "村组干部", "社区干部", "两委", "书记", "支委", "支书", "村长", "正职", "副职")
 _LEADERS = ("组长", "组干部")
 _SUPERVISORS = ("监督", "监委")
+# Posts that no roster has, such as hired (聘), former (离任) or seconded (驻村) staff.
 _NOT_LISTED = (
     "聘",
     "后备",
@@ -45,6 +50,7 @@ _NOT_LISTED = (
     "团支",
     "误工",
 )
+# Bonuses and allowances, such as 绩效 (performance pay) or 通讯 (phone allowance).
 _KINDS_OF_PAY = ("绩效", "奖", "考核", "通讯", "交通", "保险", "差", "补发", "调")
 
 
@@ -140,6 +146,7 @@ def _excess(rows: Sequence[Row], serving: int, begun: int) -> Decimal:
 def _bodies_paid(post: str) -> tuple[int, ...]:
     """Return the indexes in _BODIES of those who hold ``post``; none if no roster lists them."""
     text = plain(post)
+    # In "A 兼 B" (A, who is also B), only the first post counts for this.
     if any(word in text.partition("兼")[0] for word in _NOT_LISTED):
         return ()
     seats, committees, leaders, supervisors = (

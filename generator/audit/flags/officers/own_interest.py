@@ -27,6 +27,7 @@ from generator.core.values.flag import Flag, NotCompared
 from generator.core.values.table import ZERO
 from generator.subjects.finance.rows import Row
 
+# What an official may receive in their own right: pay, lost-work allowance, gifts, dividends and interest.
 _OWN_MONEY = ("干部报酬", "误工补贴", "福利慰问", "分红", "利息")
 
 
@@ -126,6 +127,7 @@ def _awards(books: Books) -> Iterator[_Job]:
     for row in (*newest_rows(books, "projects"), *tenders):
         day = row.day("开标日") or row.day("开工日") or min(row.resource.period.end, books.as_of)
         if officer := officer_in(books, row.text("施工单位") or row.text("中选单位"), day):
+            # The first that is stated of final price, contract price, winning bid, amount paid and budget.
             amounts = map(row.number, ("结算价", "合同价", "中选价", "已付", "预算"))
             yield _Job(officer, row, day, next(filter(None, amounts), ZERO))
 
@@ -166,6 +168,8 @@ class OfficerTenant(RedFlag):
             relation = row.text("关系")
             if not (officer := officer_in(books, tenant, day, ahead=timedelta.max)):
                 continue
+            # No relationship is declared, or the official is declared to be only an official's close
+            # relative.
             if relation in ("", "无") or (relation == "村干部近亲属" and party_of(tenant) == officer.name):
                 rent = row.number("年租金") or row.number("合同总额")
                 if officer.start > day:

@@ -93,6 +93,7 @@ class OfficerDebtor(RedFlag):
             left = row.number("期末余额") or row.number("尚欠") or ZERO
             end = min(row.resource.period.end, books.as_of)
             is_soon_due = 0 < ((row.day("约定日") or end) - end).days <= self.days
+            # A small debt that arose in this period and is due soon.
             is_fresh = is_soon_due and left < self.large and not row.number("期初余额")
             if left > 0 and not is_fresh and (officer := officer_in(books, row.text("对方"), end)):
                 yield _Debt(officer, left, [row])

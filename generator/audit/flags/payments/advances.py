@@ -14,6 +14,7 @@ from generator.core.values.nature import Nature
 from generator.subjects.finance.net_entries import Vouchers
 from generator.subjects.finance.rows import LedgerEntry, Row
 
+# The kinds (种类) in the table of debts that are owed to the village: receivables and other claims.
 OWED_TO_US = ("应收款", "其他债权")
 
 
@@ -72,6 +73,7 @@ def _repaid_by(books: Books, entry: LedgerEntry, owing: Sequence[Advance]) -> li
     is_return = link.nature in (Nature.RECOVERED, Nature.LENT)
     if not is_return and entry.is_income and entry.category not in UNSPECIFIED:
         return []
+    # The advances whose voucher the entry cites.
     vouched = [
         ledger_entry
         for ref in link.refs

@@ -106,6 +106,7 @@ def _is_granted(books: Books, paid: Sequence[LedgerEntry]) -> bool:
     if any(meeting.passed for meeting in links_of(books)[first].meetings):
         return True
     sums = (total_of(paid), first.amount)
+    # The pay tables whose period ends at most 200 days before the payment, or 100 days after it.
     rows = (
         row for row in books.rows("cadre_pay") if -100 <= (first.day - row.resource.period.end).days <= 200
     )

@@ -72,6 +72,7 @@ class NoReceipt(RedFlag):
             if not having or has_period_receipts(books, having[0]):
                 continue
             lacking = [entry for entry in month if entry not in backed and self._needs_one(books, entry)]
+            # Seen from one payment without a receipt, two thirds of the others must have one.
             if len(having) < 2 * max(len(lacking) - 1, 1):
                 # The village may attach receipts only to its large payments.
                 having = [entry for entry in having if entry.amount > self.large]

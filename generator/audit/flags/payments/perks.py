@@ -1,4 +1,7 @@
-"""The red flag for hospitality at the village's expense."""
+"""The red flag for hospitality at the village's expense.
+
+Names such as "treat" (guests, tobacco and drink), "meal" and "caterer" are those of lists of keywords.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The red flag for a receipt that backs two payments."""
+"""The red flag for a receipt that backs two payments.
+
+A *use* is a row that cites receipts, and its *papers* are those receipts. A "standing_paper", such as a
+contract, may rightly be attached to many rows.
+"""
 
 from __future__ import annotations
 

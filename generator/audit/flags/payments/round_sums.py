@@ -63,5 +63,6 @@ class RoundSum(RedFlag):
             sentence = _("On {day}, exactly ¥{amount} was paid without a receipt.").format(
                 day=entry.day, amount=money(entry.booked)
             )
+            # The category is "other spending", and some of the village's payments have receipts.
             stands_out = entry.category == "其他支出" and books.once(with_receipts)
             yield (self.flag if stands_out else self.gap)([entry.row], entry.amount, sentence)

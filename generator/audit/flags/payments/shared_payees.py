@@ -1,4 +1,7 @@
-"""The red flag for one builder who gets several villages' works without a tender."""
+"""The red flag for one builder who gets several villages' works without a tender.
+
+The columns used are 合同价 (contract price), 开标日 (date of opening bids) and 开工日 (start of work).
+"""
 
 from __future__ import annotations
 

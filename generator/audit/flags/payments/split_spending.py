@@ -1,4 +1,8 @@
-"""The red flag on spending that is split to stay under the threshold for a meeting."""
+"""The red flag on spending that is split to stay under the threshold for a meeting.
+
+In this module, ``line`` is that threshold in yuan, and a *chain* is a series of payments to one payee or
+for one thing.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The red flag for money that is booked as moved between accounts, and so is seen by no other rule."""
+"""The red flag for money that is booked as moved between accounts, and so is seen by no other rule.
+
+A *run* is a group of transfer entries that ``unmatched_runs`` could not pair with their other halves.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Red flags for an auction that did not end in a contract or a sale with its winner."""
+"""Red flags for an auction that did not end in a contract or a sale with its winner.
+
+See ``projects`` for the columns of a tender. 处置收入 is what the sale of an asset brought in.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Joins each tender by which the village lets or sells with the contracts that followed."""
+"""Joins each tender by which the village lets or sells with the contracts that followed.
+
+See ``projects`` for the columns of a tender, and ``land/leases`` for those of a contract.
+"""
 
 from __future__ import annotations
 

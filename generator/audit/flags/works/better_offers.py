@@ -1,4 +1,8 @@
-"""Red flags for a good offer that the village did not get: it lost, or the lease was signed for less."""
+"""Red flags for a good offer that the village did not get: it lost, or the lease was signed for less.
+
+A bid has a 单位 (bidder), a 报价 (price), a 结果 (result; 中选 if it won) and a 原因 (reason), and may be
+不合格 (unqualified). See ``projects`` for the columns of a tender.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Red flags on prices that rose from the bid to the contract, or from the contract to the settlement."""
+"""Red flags on prices that rose from the bid to the contract, or from the contract to the settlement.
+
+See ``projects`` for the columns of projects and tenders.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,10 @@
-"""Joins each project with its tenders and its builder."""
+"""Joins each project with its tenders and its builder.
+
+The modules of this folder use these columns: 项目 and 项目号 (a project's name and number), 施工单位
+(builder), 中选单位 (winner), 中选价 (winning bid), 控制价 (price ceiling), 合同价 (contract price), 结算价
+(final price), 已付 (paid), 预算 (budget), 开标日 (bids opened), 合同签订日 (contract signed), and 开工日,
+完工日 and 验收日 (work started, finished and accepted). A tender lists its bids under 报价.
+"""
 
 from __future__ import annotations
 
@@ -67,6 +73,7 @@ def projects_of(books: Books) -> Sequence[Project]:
         if any(best) and signs.count(best) == 1:
             project = projects[signs.index(best)]
             project.tenders.append(tender)
+            # Neither the project's number nor the date of opening bids confirms the match.
             project.is_likely |= not any(best[:2])
     return projects
 

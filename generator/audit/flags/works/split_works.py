@@ -1,4 +1,7 @@
-"""The red flag on one job that is split into several projects, each too small to need a tender."""
+"""The red flag on one job that is split into several projects, each too small to need a tender.
+
+See ``projects`` for the columns of a project.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Red flags on tenders that decided nothing: there was no rival, work had begun, or another firm built."""
+"""Red flags on tenders that decided nothing: there was no rival, work had begun, or another firm built.
+
+See ``projects`` for the columns of projects and tenders. 不合格 marks an unqualified bid.
+"""
 
 from __future__ import annotations
 
