@@ -291,9 +291,7 @@ def _next_number(column: Field, used: Iterable[str], year: int, referred: Collec
 
 
 def _with_balance(item: DisclosureItem, row: dict[str, str], typed: Mapping[str, str]) -> dict[str, str]:
-    """Return the row with what is still owed worked out, if the clerk typed a part of the sum but no
-    balance.
-    """
+    """Return the row with its balance computed, if the clerk typed a part of the sum but no balance."""
     for rule in item.rules(Sums):
         column = item.schema.field_named(rule.is_)
         terms = (*rule.of, *rule.less)
