@@ -24,6 +24,7 @@ NEWEST = 30  # entries of a village's feed or an item's
 NEWEST_OF_COUNTY = 50
 # Characters that XML forbids, even when escaped.
 _INVALID_IN_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f]|[\ud800-\udfff\ufffe\uffff]")
+# Atom needs a time, but the records have only dates. The offset is China's.
 _MIDNIGHT = "T00:00:00+08:00"
 # The day of posting, the address, and the title with the village's name in front.
 Posted: TypeAlias = tuple[str, str, str]
@@ -125,6 +126,7 @@ def feed_title(village: str, what: str) -> str:
 
 def feed_id(settings: Settings, address: str) -> str:
     """Return the id of what appears at ``address``; it stays when a county moves to another server."""
+    # The first six digits of an administrative code identify the county.
     return f"{_AUTHORITY}:{settings.county_code[:6]}/{address.rstrip('/')}"
 
 

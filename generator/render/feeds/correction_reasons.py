@@ -13,7 +13,8 @@ from generator.privacy.detectors.detect_personal_data import office_lines
 from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import day
 
-# The desk records a reviewer as a role, followed by the account in brackets.
+# The desk (the clerks' web application) records a reviewer as a role followed by the account in brackets,
+# such as "Auditor (user1)".
 ACCOUNT = re.compile(r"(?:（| \()([A-Za-z0-9_.@-]+)[）)](?=、|；|$)")
 
 

@@ -1,4 +1,7 @@
-"""Links to guides. A guide is on its item's page, or else on the "whom to ask" page."""
+"""Links to guides. A guide is on its item's page, or else on the "whom to ask" page.
+
+A guide answers a question about villagers' rights with articles of the statutes; see ``guide_views``.
+"""
 
 from __future__ import annotations
 

@@ -33,6 +33,7 @@ from generator.render.village.payment_lists import name_box_script
 if TYPE_CHECKING:
     from mkdocs.theme import Theme
 
+# A link to a file of the site that is not a page, such as href="./assets/cunwu.css".
 _LINK = re.compile(r'(?:href|src)="\./([^"#?]+\.(?!html")\w+)"')
 
 
@@ -47,6 +48,7 @@ def theme_files(
     site = sample_site(settings)
     files = {file.path: file for file in page_renderer.styles}
     theme = page_renderer.config.theme
+    # No page links to these scripts; the first script loads them when they are needed.
     on_tap = [published_name(theme, name) for name in TAP_SCRIPTS]
     links = _LINK.findall(page_renderer.render(site, site.pages[0]))
     # A county's template may also link to what the portal has, such as a feed.

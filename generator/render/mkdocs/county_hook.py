@@ -1,4 +1,8 @@
-"""Lets plain ``mkdocs build`` and ``mkdocs serve`` show what ``cunwu build`` writes."""
+"""Lets plain ``mkdocs build`` and ``mkdocs serve`` show what ``cunwu build`` writes.
+
+The "portal" is the county's own pages, outside any village's folder. A village is "withheld" if it is not
+built because its records leak personal data.
+"""
 
 from __future__ import annotations
 

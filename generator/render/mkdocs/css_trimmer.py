@@ -6,11 +6,13 @@ import re
 from collections.abc import Container, Iterator
 from functools import lru_cache
 
+# A string, a comment, or one of { } ;. Strings and comments are matched so that their braces are skipped.
 _TOKEN = re.compile(r'"(?:\\.|[^"\\])*"|\'(?:\\.|[^\'\\])*\'|/\*.*?\*/|[{};]', re.DOTALL)
 _COMMENT = re.compile(r"/\*.*?\*/", re.DOTALL)
 _NEGATION = re.compile(r":not\([^()]*\)")
 _CLASS = re.compile(r"\.(-?[_a-zA-Z][\w-]*)")
 _VARIABLE = re.compile(r"var\(\s*(--[\w-]+)")
+# The definition of a variable, such as "--md-accent: red;". The group is its name.
 _DEFINITION = re.compile(r"""(?<![^;\s])(--[\w-]+)\s*:(?:"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[^;])*;?""")
 _CLASSES = re.compile(r'class="([^"]*)"')
 _UNUSED_ATTRIBUTES = ("[dir=rtl]", "[data-md-scrolllock]", "[id=__comments]", '[src$="#')

@@ -51,6 +51,7 @@ def _answer(
     start_response: StartResponse,
 ) -> Iterable[bytes]:
     """Answer a request as soon as its file is up to date, which may be before the build ends."""
+    # WSGI passes the bytes of a UTF-8 path as if they were Latin-1.
     url = environ["PATH_INFO"].encode("latin-1").decode("utf-8", "ignore")
     path = f"{url}index.html" if url.endswith("/") else url
     path = path.removeprefix("/")

@@ -1,4 +1,7 @@
-"""Loads the frame's templates. Material's base.html has another name, because that one is our frame's."""
+"""Loads the frame's templates. Material's base.html has another name, because that one is our frame's.
+
+The "frame" is everything around a page's content: the head, the header, the menu and the footer.
+"""
 
 from __future__ import annotations
 

@@ -154,5 +154,5 @@ def with_names(
 
 
 def short_name(site: Site) -> str:
-    """Return a site's name in the link back: 青石村 for 青石村 · 村务公开."""
+    """Return a site's name without its subtitle: "Qingshi" for "Qingshi · Village affairs"."""
     return site.name.partition(" · ")[0]

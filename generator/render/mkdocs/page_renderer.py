@@ -2,6 +2,9 @@
 
 Pages share a frame if they show the same part of the menu, so the built-in theme must list only the items of
 a page's own category. With custom templates, pages share a frame only if their whole menu is the same.
+
+A "frame" is a page's HTML with placeholders ("gaps") for its content, its title and its addresses. A page's
+"section" is the address of the menu entry that it belongs to. ``FrameKey`` lists what makes frames differ.
 """
 
 from __future__ import annotations
@@ -188,6 +191,9 @@ class PageRenderer:
         key = frame_key(page, site, addresses=state.addresses, heading=site.name, feeds=state.feeds)
         return self._frame(state, key).fill(
             {
+                # "plain" is the page's address in the main language, and "elsewhere" is the address of a page
+                # that is neither a home page nor in the menu. "kind" is the part of the site's name after the
+                # dot.
                 "base": base_of(page.url, self._site_url),
                 "homepage": home_of(page, site, self._site_url),
                 "name": escape_html(state.name),
@@ -223,6 +229,7 @@ class PageRenderer:
             "edition": edition,
             "editions": editions,
             "plain": plain,
+            # "words" is the script with the translated messages, and "tongues" the language switch's styles.
             "words": self._translation_files[edition.code],
             "tongues": self._template.tongues,
             "county": latin_name(str(self.config.extra["county"])),

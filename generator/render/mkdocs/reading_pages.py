@@ -1,4 +1,7 @@
-"""Converts the villagers' guide, which every county's site includes, into a page."""
+"""Converts the villagers' guide, which every county's site includes, into a page.
+
+The guide is called "reading" because it explains how to read the site.
+"""
 
 from __future__ import annotations
 

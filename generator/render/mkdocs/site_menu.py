@@ -1,4 +1,7 @@
-"""A site's navigation without the village's address, so that villages with the same items share it."""
+"""A site's navigation without the village's address, so that villages with the same items share it.
+
+A "frame" is the HTML around a page's content; see ``page_renderer``. The "portal" is the county's own site.
+"""
 
 from __future__ import annotations
 
@@ -62,6 +65,7 @@ class Menu(NamedTuple):
         share the frames of each category in which they agree.
         """
         closed = [NavEntry(entry.title, entry.url) for entry in self.entries]
+        # For each address, the positions of the top-level entries whose children are shown there.
         holders: dict[str | None, tuple[int, ...]] = {None: ()}
         for place, entry in enumerate(self.entries):
             for address in _addresses((entry,)):

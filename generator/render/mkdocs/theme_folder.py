@@ -1,4 +1,7 @@
-"""Finds theme files (the county's, then ours, then Material's) and translates the scripts' messages."""
+"""Finds theme files (the county's, then ours, then Material's) and translates the scripts' messages.
+
+A "published name" has a digest of the file's content before its suffix, such as assets/cunwu.1a2b3c4d.js.
+"""
 
 from __future__ import annotations
 
@@ -65,6 +68,7 @@ WORKER = "sw.js"
 SHARE_PICTURE = "assets/share.png"
 # The scripts that contain messages; the search script gets its messages from the search page.
 SPEAKING_SCRIPTS = (_FIRST_SCRIPT, _FORMAT_SCRIPT, "assets/reader.js", *TAP_SCRIPTS)
+# The text of a call such as _("Search") in a script.
 _MESSAGE = re.compile(r'\b_\("((?:[^"\\]|\\.)*)"')
 _IMPORT = re.compile(rb'@import "\.\./((?:styles|assets)/\w+\.css)";')
 # Lists the source files of the built-in styles.

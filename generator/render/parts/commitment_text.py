@@ -1,4 +1,7 @@
-"""The words in which the page of an expired list states the numbers of its commitment."""
+"""The words in which the page of an expired list states the numbers of its commitment.
+
+A commitment is the public file that remains of a list of persons: its totals, and a hash of its rows.
+"""
 
 from __future__ import annotations
 

@@ -26,6 +26,7 @@ from generator.core.values.table import Table
 from generator.render.parts.number_text import YUAN, day, has_bare_columns, money_text
 from generator.render.templating.escaping import escape_html, escaped_cells
 
+# The CSS class for each part of a schema's ``row``.
 _PART_CLASSES = {"outcome": "says", "amount": "much", "notes": "by", "facts": "fact", "state": "state"}
 # The columns that a folded row shows beside its name: the date, and an amount or a status.
 _SUMMARY_CLASSES = {"date": "line day", "income": "line in", "expense": "line out", "balance": "line left"}
@@ -168,7 +169,7 @@ def _summary_columns(lead: Field, fields: Sequence[Field]) -> dict[str, str]:
         return summary
     money_columns = [field.name for field in fields if field.is_numeric and field.unit == "元"]
     named = (by_role[role] for role in (*_AMOUNT_ROLES, *_STATUS_ROLES) if role in by_role)
-    # Without an amount or a status, the last money column shows the progress: 已完成.
+    # Without an amount or a status, the last money column shows the progress, such as 已完成 ("completed").
     main_column = next(named, money_columns[-1] if money_columns else None)
     if main_column is not None:
         # A figure carries its heading, as a balance does; a list of names says above it what they got.
@@ -277,7 +278,7 @@ def row_fragments(
     ]
     fragments: list[str | Sequence[str]] = list(_row_start_tags(table, total, keys, attributes))
     for opening, column in zip(form.opens, columns, strict=True):
-        # A bill's row has several empty cells, which need no label.
+        # A row of a monthly statement has several empty cells, which need no label.
         if attributes and opening.startswith("</td>") and not all(column):
             fragments.append([opening if cell else "</td><td>" for cell in column])
         else:
@@ -416,6 +417,7 @@ def _format_from_texts(values: Sequence[Any], texts: Sequence[str], decimals: in
         return None
     if decimals is None:
         return list(texts)
+    # The number of characters after the thousands mark: three digits, and any point and decimals.
     end = 4 + decimals if decimals else 3
     grouped = {text: f"{text[:-end]},{text[-end:]}" for text in distinct if len(text) > end}
     return list(map(grouped.get, texts, texts) if grouped else texts)

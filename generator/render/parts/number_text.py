@@ -115,6 +115,7 @@ def yuan_and_unit(figure: str, measure: str = "") -> tuple[str, str]:
     """Return an amount of yuan, and the words after it in small type: 50 and 元/月, or ¥50 and /month."""
     text = close_to_unit(figure, YUAN)
     number = text.removesuffix(translate_term(YUAN))
+    # The "1" selects the unit's singular.
     per = f"/{translate_term(measure, '1')}" if measure else ""
     return number, text.removeprefix(number) + per
 
@@ -123,6 +124,7 @@ def rate_text(rate: Decimal, measure: str) -> str:
     """Return a rate in yuan for each ``measure``, or the bare amount if the record states no measure."""
     if not measure:
         return money_text(rate)
+    # The "1" selects the unit's singular, as in "per month".
     return _("{figure} per {unit}").format(unit=translate_term(measure, "1"), figure=money_text(rate))
 
 
@@ -300,6 +302,7 @@ def dialled_digits(phone: str) -> str:
 def size_text(size: int) -> str:
     """Return a file size such as 12 KB or 3.4 MB; kilobytes are rounded up, so a small file is not 0."""
     if size < _MEGA:
+        # Negating before and after the floor division rounds up.
         return _("{size} KB").format(size=-(-size // _KILO))
     return _("{size} MB").format(size=_tenth(Decimal(size) / _MEGA))
 

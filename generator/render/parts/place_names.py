@@ -16,7 +16,8 @@ from generator.render.parts.page_language import is_english_page
 if TYPE_CHECKING:
     from generator.render.village_summaries import VillageSummary
 
-# A name of one character keeps the kind of place, as on maps: 王村 is Wangcun.
+# A proper name followed by a kind of place, such as 村 (village) or 镇 (town), which English pages omit. A
+# name of one character keeps the kind, as on maps: 王村 is Wangcun.
 _WITH_KIND = re.compile(r"(.{2,}?)(?:行政村|村|社区|嘎查|街道|镇|乡|县)")
 _CHINESE = re.compile(r"[\u4e00-\u9fff]+")
 # A longer name is written syllable by syllable, so that a line can break inside it.
@@ -65,6 +66,7 @@ def _romanised(name: str, address: str) -> str:
 
 
 def _word(characters: str, address: str) -> str:
+    # A character with several pronunciations has them separated by "/", the usual one first.
     readings = [syllable.split("/") for syllable in spelling(characters).split()]
     if len(readings) > _LONGEST_WORD:
         word = " ".join(usual for usual, *_rare in readings)

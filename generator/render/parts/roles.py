@@ -1,4 +1,7 @@
-"""Names the roles that prepare and review records, in the language of the page."""
+"""Names the roles that prepare and review records, in the language of the page.
+
+The "desk" is the web application for clerks and reviewers.
+"""
 
 from __future__ import annotations
 

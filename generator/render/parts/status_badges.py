@@ -1,4 +1,8 @@
-"""Badges that show whether a required disclosure is published, due or late."""
+"""Badges that show whether a required disclosure is published, due or late.
+
+An "obligation" is one period of one item that a village should disclose. A "posting" is the line of the
+village's register which says when and where a record was put up.
+"""
 
 from __future__ import annotations
 

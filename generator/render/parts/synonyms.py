@@ -1,4 +1,8 @@
-"""The synonyms that search treats as equal in any sentence."""
+"""The synonyms that search treats as equal in any sentence.
+
+Each line of search/synonyms.txt lists words of one meaning. A "marked" line begins with a sign instead of a
+word.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Gathers the changes of the site from the villages' summaries, for the county's page and the audit site."""
+"""Gathers the changes of the site from the villages' summaries, for the county's page and the audit site.
+
+``remember`` caches a result while the given villages are unchanged; see ``cached_parts``.
+"""
 
 from __future__ import annotations
 

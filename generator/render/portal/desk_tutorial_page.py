@@ -149,5 +149,6 @@ def _content(name: str) -> bytes:
 
 def _size(content: bytes) -> tuple[int, int]:
     """Return the displayed width and height of a PNG in CSS pixels, from its IHDR chunk."""
+    # A PNG has its width at byte 16, and its height at byte 20.
     width, height = (int.from_bytes(content[offset : offset + 4], "big") for offset in (16, 20))
     return width // _SCALE, height // _SCALE

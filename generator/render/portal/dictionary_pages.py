@@ -101,6 +101,7 @@ def dictionary_files(config: CountyConfig, used: Container[str] = ()) -> Iterato
 
 
 def _index_page(config: CountyConfig, items: Sequence[DisclosureItem], renderer: Renderer) -> Page:
+    # ``door`` is the link to the page on the required financial disclosures, if there is one.
     groups = config.item_groups((*items, config.catalogue.register))
     content = renderer.content(
         "dictionary.html.j2", DICTIONARY, categories=groups, door=codes_link(config.codes)

@@ -18,7 +18,9 @@ from generator.read.formats.cells.amounts import is_plain_decimal, written
 from generator.render.parts.page_language import is_english_page
 
 _LAST_DIGITS = lazy_regex(r"(.*?)([0-9]+)([^0-9]*)")
+# The 31 characters of an organisation's unified social credit code, in order of their values.
 _CODE_ALPHABET = "0123456789ABCDEFGHJKLMNPQRTUWXY"
+# Turns a Chinese ordinal or direction into another: 甲 (A) into 乙 (B), 一 into 二, 东 (east) into 西 (west).
 _NEXT = str.maketrans("甲乙丙丁一二三四东西南北", "乙丙丁戊二三四五西东北南")
 
 
@@ -93,6 +95,7 @@ def _next_key(column: Field, text: str) -> str:
         return _next_english_key(text)
     if numbered := _with_next_number(text):
         return numbered
+    # The name of a village is followed by another made-up one.
     if text.endswith("村"):
         return "河心村"
     substituted = text.translate(_NEXT)
@@ -123,6 +126,7 @@ def _continue_ledger(item: DisclosureItem, first: Mapping[str, str], second: dic
         return
     kind = schema.name_of("category")
     summary_column = schema.name_of("lead")
+    # The second entry is an office expense (办公费): "paid for printing paper".
     if kind is not None and "办公费" in schema.field_named(kind).constraints.get("enum", ()):
         second |= {kind: "办公费", income: "", expense: "120.00"}
         if summary_column is not None:

@@ -1,4 +1,9 @@
-"""The county's front page: its spending, the villages with their balances, the rates, and what is new."""
+"""The county's front page: its spending, the villages with their balances, the rates, and what is new.
+
+``doors`` are the large links to the portal's other pages, such as search. ``marks`` say that a village was
+late (see ``late_marks``). The "tour" is the demonstration's links for a first visitor (see
+``starting_points``). ``remember`` caches a result while the given villages are unchanged.
+"""
 
 from __future__ import annotations
 

@@ -1,6 +1,9 @@
 """A township's villages with their newest figures, in the order of their folders and never ranked.
 
 It is a page of the portal, made from summaries, so that a change in a village rebuilds no other site.
+
+A village's ``books`` are the figures of its newest ledger, with one entry for each body that has its own
+money. A village's "register" records when it posted each record.
 """
 
 from __future__ import annotations
@@ -119,6 +122,7 @@ def newest_books(village_data: VillageData) -> list[NewestBooks]:
         balance = balance_in(village_data, files)
         remarks = (*remarks_on(village_data, files), *moved_remarks(village_data, files[-1]))
         has_remarks = bool(remarks or balance.carried)
+        # The fields of ``NewestBooks`` that are the same for all of the village's entities, in their order.
         shared = (left_out, is_partial, is_outdated, has_remarks, passing, sums.is_neutral, known_income)
         closings = by_entity(balance.counted)
         for account in with_idle_books(summary).accounts:

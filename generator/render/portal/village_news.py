@@ -51,6 +51,7 @@ def latest_news(
     postings: list[NewsLine] = []
     corrections: list[NewsLine] = []
     for village in villages:
+        # A page is [address, title, date of posting, digest]; see ``titles_file``.
         pages = {page[0]: page for page in (titles(village.slug) or {}).get("pages", ()) if page[3]}
         posted = (_Event(page[2], url, page[1]) for url, page in pages.items() if page[2])
         postings += _village_lines(village, posted)

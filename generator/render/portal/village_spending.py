@@ -19,6 +19,7 @@ def yearly_spending(village_data: VillageData) -> list[YearSpending]:
 
 
 def _spending(village_data: VillageData, year: KindYear) -> YearSpending:
+    # The "bill" is the year's accounts as its year page shows them.
     ledger_year = year.bill
     categories = {}
     for kind in sorted(year.labels):

@@ -163,6 +163,7 @@ def _row(
         f"{village.slug}/",
         keys,
         accounts,
+        # The dates are ISO texts, and "" is an unknown date, which does not count as older.
         is_older="" < accounts.until < usual,
         marks=marks_beside(accounts, marks),
         late_url=township_punctuality_url(village.township),

@@ -84,6 +84,7 @@ def _has_one_row_per_household(resource: Resource) -> bool:
     if resource.private_list.is_forgotten or person is None or measure is None:
         return False
     heads = set(table.keys((group, person) if group else (person,)))
+    # A subsidy that is paid for each 亩 (mu of land) or 户 (household) goes to households, not to persons.
     return len(heads) == len(table) and set(table.column(measure)) <= {"亩", "户", None}
 
 

@@ -1,4 +1,7 @@
-"""The reading of a ledger or statement: opening + money in − money out = closing."""
+"""The reading of a ledger or statement: opening + money in − money out = closing.
+
+A "reading" is the summary that shows a file's author how the file was understood.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Computes the readings of a village's records from the data that feeds its pages."""
+"""Computes the readings of a village's records from the data that feeds its pages.
+
+A "reading" is the summary that shows a file's author how the file was understood. A money table's reading is
+its "equation": opening + money in − money out = closing.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""A village's computed answers as a file, from which the search page draws the one that fits a question."""
+"""A village's computed answers as a file, from which the search page draws the one that fits a question.
+
+An entry's ``asked`` are the questions that it matches. A "flow" is a sum over a time, such as a month's
+income, and a "stock" is a state on a date, such as a balance. ``timed`` marks an answer about a part of a
+year or an earlier balance. An answer's name has the form rule/value@period, as in "spending_on/办公费@2025".
+"""
 
 from __future__ import annotations
 
@@ -338,6 +343,7 @@ def _time_of(item: DisclosureItem, name: str) -> tuple[bool, bool]:
         return is_flow, is_flow and name not in ("month", "largest", "part_of_year")
     if rule.sentences[0].rows.is_over_year:
         return True, True
+    # The first of ``TIMES`` is "during".
     is_flow = rule.time == TIMES[0]
     return is_flow, is_flow and item.period_kind == "year"
 
@@ -346,6 +352,7 @@ def _is_stock(item: DisclosureItem, name: str) -> bool:
     """Return whether the answer ``name`` reports a state, such as a balance, at the end of its time."""
     if item.is_ledger and name in LEDGER_ANSWERS:
         return name.endswith("balance")
+    # The second of ``TIMES`` is "end".
     return any(rule.name == name and rule.time == TIMES[1] for rule in item.answers)
 
 

@@ -1,4 +1,9 @@
-"""The portal's search: villages by name and pinyin, and their page titles by township."""
+"""The portal's search: villages by name and pinyin, and their page titles by township.
+
+A "shard" is the file with one township's page titles. ``titles`` looks up a village's titles in the current
+language. ``main`` looks them up in the site's main language, and is None while that language itself is built.
+A page in such a list begins with its address and its title.
+"""
 
 from __future__ import annotations
 
@@ -204,6 +209,7 @@ def _villages_file(villages: Mapping[str, Any], shards: Sequence[tuple[str, str,
 def _shard_size(titles: TitlesOf, main: TitlesOf | None, villages: Sequence[VillageSummary]) -> int:
     """Return the compressed size in kB of the file of the villages' titles; 0 if it would be empty."""
     content = _shard(villages, titles, main)
+    # Negating before and after the floor division rounds up.
     return -(-len(gzip.compress(content, 1, mtime=0)) // 1000) if content else 0
 
 

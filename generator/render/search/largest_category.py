@@ -8,6 +8,7 @@ from generator.core.language import _
 from generator.render.answers.answer import Answer
 from generator.render.answers.time_spans import dated
 
+# Chinese ways of asking what most money was spent on.
 _ASKED = ("哪方面花钱最多", "哪项支出最多", "什么花钱最多")
 _IN_ENGLISH = ("What was most spent on?", "What cost the most?", "Where did most money go?")
 _OF_CATEGORY = "What is the largest category of spending?"

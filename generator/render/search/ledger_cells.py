@@ -54,6 +54,7 @@ def ledger_cells(village_data: VillageData, year: Answer) -> dict[str, object] |
         entries = village_data.once(entries_in, resource, money.is_neutral)
         factor = file_of(village_data, resource).yuan_per_unit
         for entry in entries:
+            # The first sum is the income, and the second the expense.
             sums[not entry.is_income] += factor * entry.amount
         skipped = set(range(len(resource.table))).difference(entry.row.index for entry in entries)
         refunds = {str(entry.row.index): cited[entry.row] for entry in entries if entry.row in cited}

@@ -1,4 +1,8 @@
-"""Lets search find the people on the roster and the supervisors by name. An election names its own."""
+"""Lets search find the people on the roster and the supervisors by name. An election names its own.
+
+The "roster" is the item that lists the village's officers. The supervisors are its supervision committee
+(监委会).
+"""
 
 from __future__ import annotations
 

@@ -11,6 +11,7 @@ from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import join_phrases, join_words, qualified
 from generator.render.village.period.statute_view import counted_changes, statute_view
 
+# Chinese ways of asking what has changed. Each follows 村规民约 ("the village rules").
 _ASKED = ("改了什么", "有没有改过", "修改了哪些条", "新加了哪几条", "删了哪几条", "新旧有什么不一样")
 _IN_ENGLISH = (
     *("What is new in the rules?", "How do the new rules differ from the old ones?"),

@@ -61,6 +61,7 @@ def _answer(village_data: VillageData, scheme: Scheme, period: Period, rule: str
         name=f"{rule}/{scheme.key}@{period.text}",
         asked=(
             _("How much was paid as {title} in {period}?").format(period=period.title, title=title),
+            # The same question in everyday Chinese.
             f"{period.title}{title}一共发了多少钱",
         ),
         sentence=total_sentence(scheme.total(period)),

@@ -1,4 +1,7 @@
-"""Extracts the searchable lines of a published resource, each with its position on the page."""
+"""Extracts the searchable lines of a published resource, each with its position on the page.
+
+A "folded" row is the one line that a phone shows of a row until it is tapped.
+"""
 
 from __future__ import annotations
 
@@ -42,17 +45,24 @@ _SENTENCE_START = '<p class="say">'
 _SENTENCE_END = "</p>"
 _TAG = re.compile(r"<[^>]*>")
 _OFFICIALS = ("candidate", "member")
+# The headings of columns that name an official: a candidate, a winner, a legal representative, a person in
+# charge, a contact, a secretary, a chair, or the head of a group or an office.
 _OFFICIAL_HEADING = re.compile("(?:候选|当选|法定代表|负责|联系)人$|书记$|主任$|[组站所]长$")
 _ROLE_ORDER = ("date", "lead", "income", "expense", "amount")
 _PART_ORDER = ("title", "state", "outcome", "amount", "notes", "facts")
 _UNINDEXED_ROLES = ("balance", "receipts", "meeting", "changes")
 _CLOSING_ROLES = ("closing", "balance")
+# "Stock left" and "balance".
 _CLOSING_HEADINGS = ("结存", "结余")
+# "No" and "cannot". A column with such a choice is indexed with its heading.
 _NOES = ("否", "不能")
+# The start of the pattern of a column of serial numbers, and that column's usual heading.
 _ORDINAL = "[0-9]"
 _ORDINAL_HEADING = "序号"
 # The heading of a row's own day. Any other date is a deadline, a start or the like, and needs its heading.
 _OWN_DAY = "日期"
+# The words that replace a ledger's headings: "transferred in" and "out" in a transfer, and "money in" and
+# "out" if some money has no standard category.
 _TRANSFERS = {"income": "转入", "expense": "转出"}
 _NEUTRAL = {"income": "进账", "expense": "出账"}
 _COLUMNS: dict[int, tuple[TableSchema, tuple[Field, ...]]] = {}

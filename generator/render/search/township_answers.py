@@ -15,6 +15,7 @@ from generator.render.search.asked_in_english import in_readers_words
 from generator.render.search.village_search import compact, search_url
 
 _MOST_LINES = 6
+# Chinese questions are one of these ("which village") followed by one of ``_LATE`` or ``_CORRECTED``.
 _WHICH = ("哪个村", "哪些村", "哪几个村")
 _LATE = ("没按时", "没按时公开", "公开晚了", "公开迟了", "逾期了", "逾期没公开", "还没公开", "还没公布")
 _LATE_IN_ENGLISH = tuple(

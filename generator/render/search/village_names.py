@@ -1,4 +1,8 @@
-"""Splits the names of many villages into search files by letter, and into pages from A to Z."""
+"""Splits the names of many villages into search files by letter, and into pages from A to Z.
+
+A character's "readings" are its pronunciations in pinyin. It is "common" if too many names contain it, as
+most do 村 (village).
+"""
 
 from __future__ import annotations
 

@@ -44,6 +44,7 @@ from generator.subjects.rules.edition import RULES
 LIMIT = 104_000
 _ENTRY_OVERHEAD = 100  # bytes that a page's entry takes beside its lines
 _BATCH_LINES = 400  # lines that are kept together
+# A page in the index: its address, its title, the note below the title, and its lines.
 _Entry = tuple[str, str, str, list[Group]]
 
 
@@ -349,6 +350,7 @@ def _chunks(page_entries: Iterable[_Entry], rows: Iterable[tuple[str, Group]]) -
     size = sum(_ENTRY_OVERHEAD + _size(group) for entry in chunk for group in entry[3])
     for url, (kind, first, lines) in rows:
         for start, batch in _batches(lines):
+            # A Chinese character takes three bytes in UTF-8.
             batch_size = _ENTRY_OVERHEAD + sum(map(len, batch)) * 3
             if size + batch_size > LIMIT and size:
                 yield chunk

@@ -1,4 +1,8 @@
-"""The one file of words and sounds with which every village of a county reads a question."""
+"""The one file of words and sounds with which every village of a county reads a question.
+
+The words come from vocabulary.txt, whose comments explain the marks with which its lines begin. "Sounds" are
+the pinyin of the words' characters.
+"""
 
 from __future__ import annotations
 

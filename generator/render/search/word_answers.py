@@ -18,8 +18,11 @@ from generator.render.parts.number_text import month_day
 from generator.render.village.year.ledger_year import ledger_years, left_out
 from generator.render.village.year.payment_pages import GUESTS, year_payments
 
+# Each ``ASKED_OF`` tuple has Chinese ways of asking about its subject. "Guests" means spending on
+# hospitality, and a homestead is a plot that is approved for a house.
 _ASKED_OF_GUESTS = ("招待费多少钱", "招待费花了多少钱")
 _MOST_PAYMENTS = 5
+# What people say instead of an office's title: "the village", "the committee", "to report a problem".
 ANY_OFFICE = ("村里", "村委会", "反映问题")
 ASKED_OF_PHONES = ("电话多少", "电话是几号", "打哪个电话", "怎么联系")
 ASKED_OF_HOURS = ("什么时候上班", "什么时候开门")

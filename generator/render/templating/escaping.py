@@ -14,7 +14,10 @@ _SAFE_TYPES = (int, date)
 _UNIT = "[万亿]*元|[万亿]+|年|个月|[月日天户人票张笔次条处件项家块]"
 _DATE = r"(?<!\d)(?:\d{4}年)?\d\d?月(?:\d\d?日)?"
 _FIGURE_OR_DATE = re.compile(rf"{_DATE}|(?<![\w.,-])-?\d[\d,.]* (?:{_UNIT})")
+# A Chinese clause that ends in a figure or a date, such as 收入 1,200 元，: its label, its figure and its
+# stop.
 _ROW = re.compile(rf"((?:\d[\d,.]* )?[^：；。 ]{{1,18}}?)( -?\d[\d,.]* \w{{1,3}}|{_DATE}(?=。))([，。])")
+# A whole sentence such as 状态：已完工。 ("State: completed.").
 _LABELLED_VALUE = re.compile(r"(\w{1,8})：(\w{1,12})。")
 _TRAILING_NOTE = re.compile(r"（[^（）]*）$")
 _TRAILING_UNIT = re.compile(r"(?<=\d) ([^\d]+)$")

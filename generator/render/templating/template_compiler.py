@@ -23,6 +23,7 @@ from generator.core.system.cache_file import read_cache, write_cache
 from generator.render.templating.escaping import escape_html
 
 _PACKAGE = str(Path(__file__).parents[2])
+# The quoted message in a call such as _("Search").
 _CALL = re.compile(r"""\b_\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 _PLACEHOLDER = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
 # Templates that are rendered for every village and get only views, never mappings: attribute access suffices.

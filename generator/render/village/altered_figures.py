@@ -23,6 +23,7 @@ def alters_figures(village_data: VillageData, resource: Resource, stock_html: st
     """
     stock = _numbers(stock_html)
     custom = _numbers(custom_html)
+    # The record's figures that the custom page prints less often than the built-in page does.
     reduced = (stock - custom).keys() & _figures(village_data, resource)
     if any(figure not in custom for figure in reduced):
         return True

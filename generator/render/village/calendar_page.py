@@ -112,7 +112,7 @@ def calendar_view(village_data: VillageData) -> CalendarView:
 def _upcoming_periods(village_data: VillageData) -> tuple[UpcomingPeriod, ...]:
     """Return the upcoming periods that are binding, or belong to an item that is expected of the village.
 
-    One that is declared 本期无 is not due any more.
+    One that is declared 本期无 ("nothing this period") is not due any more.
     """
     expected = expected_items(village_data)
     periods = coming_of(village_data.village, village_data.config, village_data.checked_village.as_of)

@@ -1,4 +1,8 @@
-"""A village's categories, and the rows of their pages: each item with a summary of its current state."""
+"""A village's categories, and the rows of their pages: each item with a summary of its current state.
+
+A "category" is a heading of the menu, such as finance. A "scheme" is one kind of subsidy. An obligation (a
+``duty``) is one period of one item that the village should disclose.
+"""
 
 from __future__ import annotations
 

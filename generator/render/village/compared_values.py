@@ -1,4 +1,8 @@
-"""Words the meanings and balances of a correction as lines of a table with old beside new."""
+"""Words the meanings and balances of a correction as lines of a table with old beside new.
+
+A "meaning" is what a correction amounts to beyond its changed cells, such as a renamed account or a person
+who is no longer listed in office.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Finds where a corrected row is on its page today."""
+"""Finds where a corrected row is on its page today.
+
+A row's "life" is the series of its versions across corrections. Records are "regrouped" when their rows are
+divided differently among files.
+"""
 
 from __future__ import annotations
 

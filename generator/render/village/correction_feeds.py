@@ -1,4 +1,8 @@
-"""Atom feeds of corrections to published data, per village and for the whole county."""
+"""Atom feeds of corrections to published data, per village and for the whole county.
+
+A correction's "brief" is one line on what changed, for the county's page. Its "outline" is its record's title
+with the reason and the changed sums, for the township's page.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 
 A card only rearranges a ``CorrectionView``, which decides what may be shown. A value appears in the card's
 table only if the view has its sentence.
+
+A "meaning" is what a correction amounts to beyond its changed cells, such as a renamed account. An "effect"
+is a change of a balance that follows from the edited rows.
 """
 
 from __future__ import annotations

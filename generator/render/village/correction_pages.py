@@ -70,6 +70,7 @@ _MOST_ROWS = 60
 # Enough digits of a hash to distinguish versions and to find them in the publication log. Ten or more
 # would now and then read as a telephone number, and the scan for personal data would stop the publication.
 _DIGITS = 8
+# The "meanings" (what a correction amounts to) that are listed with the sums rather than with the rows.
 _OF_FIGURES = (
     EntriesLeft,
     EntriesArrived,

@@ -1,4 +1,8 @@
-"""The lines in which pages say what a village has published, and what it still owes."""
+"""The lines in which pages say what a village has published, and what it still owes.
+
+An "obligation" is one period of one item that the village should disclose. A "posting" is the line of the
+village's register which says when a record was put up.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The home page's coming days, and its new notices."""
+"""The home page's coming days, and its new notices.
+
+A "reminder" is a date that an item's schema marks for the home page, such as the day of a payment. Its
+``kind`` is "from" for a first day and "until" for a last one.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +34,7 @@ _WEEKDAY_BEFORE = timedelta(days=6)
 
 
 class HomeDay(NamedTuple):
-    """A coming date; ``hint`` says what it means, by its weekday if it is near: 周一截止."""
+    """A coming date; ``hint`` says what it means, by its weekday if it is near: "Until Monday"."""
 
     line: ListLink
     hint: str

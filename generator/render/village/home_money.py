@@ -1,4 +1,8 @@
-"""The money on a village's home page, and the notices that qualify it."""
+"""The money on a village's home page, and the notices that qualify it.
+
+The "groups" are the villagers' groups, which may have their own money. A "statement" is a table with the sums
+of a period, which is used where ledgers are missing. "Flows" are a period's income and spending.
+"""
 
 from __future__ import annotations
 
@@ -280,6 +284,7 @@ def left_out_periods(village_data: VillageData, money: HomeMoney | None = None) 
         remark = _("{title} is awaiting correction and is not included in this page's figures").format(
             title=held_title(village_data, resource)
         )
+        # Multiplying by the condition adds the note only if the condition is true.
         yield remark + balance_note * (resource.period < last and not resource.is_uncounted)
     newest = [summary.resource for summary in summaries if summary.resource.period == last]
     if skipped := skipped_remark(village_data, newest):

@@ -1,4 +1,8 @@
-"""A village's home page: the four subjects, the coming dates, and links to the rest."""
+"""A village's home page: the four subjects, the coming dates, and links to the rest.
+
+The subjects are money, subsidies, elections and rules. Each is identified by its icon: "book", "care", "vote"
+and "rules". The county's setting ``doors`` names the items that are featured on home pages.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The four subjects that open every village's home page, each with its one fact."""
+"""The four subjects that open every village's home page, each with its one fact.
+
+The subjects are money ("book"), subsidies ("care"), elections ("vote") and rules. A subject's "statement" is
+an ``Answer`` with a headline. An "office" is a township's or the county's own site.
+"""
 
 from __future__ import annotations
 

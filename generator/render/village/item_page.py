@@ -1,4 +1,8 @@
-"""The page of one item: all its periods, and its figures over time."""
+"""The page of one item: all its periods, and its figures over time.
+
+An item is a kind of record, such as the ledger. This module also makes the page of each category of items.
+"Jumps" are links to the chapters or articles of village rules. ``neutral_views`` explains ``neutral_view``.
+"""
 
 from __future__ import annotations
 

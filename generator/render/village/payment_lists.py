@@ -1,4 +1,9 @@
-"""What a list of payments to households says first: its rates, its total and the last day to object."""
+"""What a list of payments to households says first: its rates, its total and the last day to object.
+
+A list's "commitment" is the public file with its totals, which remains after its names are removed. The role
+"standard" is the column of rates, and a "measure" is what a rate is paid for, such as a mu or a month. A
+row's "working" is its calculation, such as "3 months at ¥50".
+"""
 
 from __future__ import annotations
 
@@ -220,6 +225,7 @@ def _list_statement(village_data: VillageData, newest: Resource) -> Answer:
     if batch.rates and batch.kind is BatchKind.REGULAR:
         ((measure, paid),) = batch.rates.items()
         wording = _("{title}: {rate} per {unit}") if measure else _("{title}: the rate is {rate}")
+        # The "1" selects the unit's singular, as in "per month".
         fact = wording.format(title=newest.subject, unit=translate_term(measure, "1"), rate=money_text(paid))
     elif total and not last:
         fact = _("{title}: {total} in total").format(title=title, total=total)

@@ -1,4 +1,9 @@
-"""The bids for a project, from the tenders that are linked to it."""
+"""The bids for a project, from the tenders that are linked to it.
+
+The code reads these Chinese names of the tender's schema: 报价 (the list of bids, and a bid's price),
+是否合格 (whether it qualified; 不合格 is "no"), 原因 (the reason) and 结果 (the result; 中选 is "chosen").
+开标日 is the project's column for the date on which the bids were opened.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""What opens a project's page: photographs, paid and unpaid, whose money, and who does the work."""
+"""What opens a project's page: photographs, paid and unpaid, whose money, and who does the work.
+
+A project is a "thing" (see ``thing_finder``). Its ``rule`` names the columns of the contract price (``of``),
+the final price (``final``) and the amount paid (``done``).
+"""
 
 from __future__ import annotations
 
@@ -27,6 +31,7 @@ from generator.render.village.small_pictures import (
 )
 from generator.render.village.thing_links import states_of
 
+# The columns "contractor" and "budget".
 _BUILDER = "施工单位"
 _BUDGET = "预算"
 _MAX_OTHER_WORKS = 3

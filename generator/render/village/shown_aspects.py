@@ -319,6 +319,7 @@ def _optional_definitions(
 
 
 def _list_state(resource: Resource, obligation: Obligation | None) -> str:
+    # A list of persons is CLOSED outside its display, and MISSING if its rows are gone during it.
     if not resource.item.is_private:
         return ""
     if not is_on_display(obligation):

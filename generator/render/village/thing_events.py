@@ -1,4 +1,8 @@
-"""The timeline of a project, contract or fund: its steps, votes and payments in order of date."""
+"""The timeline of a project, contract or fund: its steps, votes and payments in order of date.
+
+A "step" is a stage that the thing's own row dates, such as the start of work. ``thing.own`` are the rows that
+define the thing, and ``thing.others`` those that cite it.
+"""
 
 from __future__ import annotations
 
@@ -34,6 +38,7 @@ from generator.subjects.finance.citations import citation_pattern
 
 # Each thumbnail costs time in every build, so the receipts of older events are links.
 _MAX_THUMBNAILS = 6
+# The column "resolution", which names the meeting that approved the thing.
 _RESOLUTION = "决议"
 # A published question, its answer, and the address of both.
 Question = tuple[str, str, str]
@@ -227,7 +232,7 @@ def _document_note(village_data: VillageData, entry: ThingMention, stated: str =
 
 
 def _part_counts(entry: ThingMention) -> str:
-    """Return the length of each list for which the document states a count: 各家报价 4 家."""
+    """Return the length of each list for which the document states a count, such as its bids."""
     counts = []
     for rule in entry.resource.item.rules(Counts):
         part = entry.resource.parts.get(rule.part)
@@ -246,6 +251,7 @@ def steps_of(thing: Thing) -> Iterator[tuple[date | None, str, str]]:
     for word, steps in cells.items():
         when = next((when for when, _note in steps if when is not None), None)
         note = join_clauses(note for _when, note in steps if note)
+        # A state that is 已 ("already") followed by a step's name shows that the step was taken.
         if when is None and not note and f"已{word}" in states:
             note = translate_term(f"已{word}")
         yield when, translate_term(word), note

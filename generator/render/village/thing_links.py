@@ -1,4 +1,8 @@
-"""Links cells that name a subject (a "thing"), such as a road or contract, to its page."""
+"""Links cells that name a subject (a "thing"), such as a road or contract, to its page.
+
+``thing.own`` are the rows that define a thing, and ``thing.others`` those that cite it. A "register" here is
+another item's table, such as that of receivables.
+"""
 
 from __future__ import annotations
 

@@ -93,5 +93,6 @@ def _row_lines(table: TableChange, item: DisclosureItem) -> Iterator[str]:
 
 
 def _cell_text(field: Field, text: str) -> str:
+    # The "1" selects the singular of a heading that is also a unit.
     value = value_text(text, field.name, {field.name: field}, frozenset())
     return f"{translate_term(field.name, '1')} {value}"

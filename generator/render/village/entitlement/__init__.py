@@ -1,1 +1,1 @@
-"""What the published standards yield for a household: 我家该得多少."""
+"""The calculator "What my household can get", which applies published rates (called "standards")."""

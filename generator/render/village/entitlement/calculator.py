@@ -1,4 +1,8 @@
-"""The calculator's view, and its script."""
+"""The calculator's view, and its script.
+
+"Standards" are published rates, such as a dividend for each share or an allowance by age. A "plan" is the
+record of a dividend, and its "payer" is the village's body or the group that pays it.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The page 我家该得多少.
+"""The page "What my household can get", which calculates with published rates ("standards").
 
 A village's build does not read the county's records. Its page links to the county's page of the same name,
 and the script puts that page's standards in the link's place.

@@ -1,4 +1,8 @@
-"""Sorts a table's published rates into cards, by what a household must type: shares, age or area."""
+"""Sorts a table's published rates into cards, by what a household must type: shares, age or area.
+
+A "standard" is one published rate. The item's ``EntitlementRule`` names the columns that hold the rate, what
+it is paid for (``per``), who gets it, and the band of ages.
+"""
 
 from __future__ import annotations
 
@@ -45,6 +49,7 @@ AGE = "age"
 AREA = "area"
 LISTED = ""
 _Facts = tuple[tuple[str, str], ...]
+# The column "remarks".
 _NOTE = "备注"
 _ANY_AGE = 999
 _MONTHS = 12
@@ -368,6 +373,7 @@ def _facts(resource: Resource, rule: EntitlementRule, record: _Record) -> _Facts
 
 def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str) -> Iterator[RateView]:
     measure = "" if rule.per_share else str(record[rule.per] or "")
+    # The "1" selects the unit's singular, as in "per month".
     per = _("share") if rule.per_share else translate_term(measure, "1")
     rate = record[rule.rate]
     unit = resource.item.schema.field_named(rule.rate).unit
@@ -395,6 +401,7 @@ def _rates(resource: Resource, rule: EntitlementRule, record: _Record, kind: str
             view = view._replace(value=f"{value:f}", ages=band, sum=_("aged {number}"), yields=figure)
             short = "".join(yuan_and_unit(unrounded(value), measure))
             view = view._replace(band=_ages(rule, [record]), per=short)
+            # A rate for each month (月) is also given for a whole year.
             if record[rule.per] == "月":
                 yearly = money_text(value * _MONTHS)
                 view = view._replace(

@@ -1,4 +1,8 @@
-"""Computes income, spending and payments per household, and groups comparable villages."""
+"""Computes income, spending and payments per household, and groups comparable villages.
+
+A "class" is a range of village sizes, such as 300 to 599 households. A ``figure`` is income, expense or the
+name of a subsidy, and an ``entity`` is the kind of body whose books it comes from.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,9 @@
-"""One kind of money over time: columns for its latest periods, and bars for its years."""
+"""One kind of money over time: columns for its latest periods, and bars for its years.
+
+A "kind" is one category of income or of spending (see ``money_kinds``). ``year.bill`` is that year's
+``LedgerYear``. A period's sum is "exact" if nothing is missing from it and no uncategorised money may belong
+to it.
+"""
 
 from __future__ import annotations
 

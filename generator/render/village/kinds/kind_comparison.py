@@ -2,6 +2,9 @@
 
 A village reports its quarterly sums in its summary, and the portal has a page for each kind. The village's
 own page links there, and kinds.js copies the chart from there, so no village's build reads another's records.
+
+A "kind" is one category of income or of spending (see ``money_kinds``), but ``summary.kind`` says whether a
+place is a village or a community.
 """
 
 from __future__ import annotations

@@ -1,4 +1,8 @@
-"""The page of one kind of money: its sum, plan, months, years, largest entries and figure per household."""
+"""The page of one kind of money: its sum, plan, months, years, largest entries and figure per household.
+
+A "kind" is one category of income or of spending, such as spending on repairs (see ``money_kinds``).
+``year.bill`` is that year's ``LedgerYear``, and a "listing" is the page with all of a year's payments.
+"""
 
 from __future__ import annotations
 

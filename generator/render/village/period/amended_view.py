@@ -1,4 +1,7 @@
-"""Lays out what amendments did to the articles of an edition, for the edition's page and for their own."""
+"""Lays out what amendments did to the articles of an edition, for the edition's page and for their own.
+
+A "mark" is the badge beside an article, such as "Amended", and its ``tone`` is the badge's CSS class.
+"""
 
 from __future__ import annotations
 

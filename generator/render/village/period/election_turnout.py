@@ -1,4 +1,7 @@
-"""The tables of how many people voted, with the sentences on the required turnout."""
+"""The tables of how many people voted, with the sentences on the required turnout.
+
+A "vote" is one record of an election, and a "poll" is one of its rounds or the ballot on a recall.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""The view of an election: who won, and each office's votes beside the number required."""
+"""The view of an election: who won, and each office's votes beside the number required.
+
+A "vote" is one record of an election, and a "poll" is one of its rounds. A ``Team`` is the committee after
+one or more votes, and a "holder" is one of its members.
+"""
 
 from __future__ import annotations
 

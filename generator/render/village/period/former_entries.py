@@ -1,4 +1,8 @@
-"""Tells a reader whose link names an entry that the entry was deleted, or where it is now."""
+"""Tells a reader whose link names an entry that the entry was deleted, or where it is now.
+
+A "reference" is the permanent key of a row, which links use, as in "#n003". It stays the same when rows are
+renumbered. An "inquiry number" is what a reader quotes to ask about a row, and ends in that reference.
+"""
 
 from __future__ import annotations
 
@@ -37,6 +41,7 @@ def former_entries(village_data: VillageData, resource: Resource, url: str, keys
         return Markup()
     record = (resource.item.name, resource.stem)
     # The address may be that of a file which was renamed, split or joined.
+    # The last folder of a page's address is its file's name without the suffix.
     page = pages.get((resource.item.name, url.split("/")[-2])) or pages.get(record)
     if page is None:
         return Markup()

@@ -27,11 +27,13 @@ class HistoryPart:
     """A record's corrections, and the notices about versions that the page does not show."""
 
     held: HeldBackNotice | None = None
+    # A newer version has errors, so the page shows the last published one.
     is_waiting: bool = False
     corrected: CorrectionsView | None = None
     # The date and the reason of the newest change, which is an update or a correction.
     reasons: tuple[tuple[str, str], ...] = ()
     is_updated: bool = False
+    # The link to the correction of another record that changed this one's balance.
     followed: ListLink | None = None
     predecessors: tuple[ListLink, ...] = ()
 

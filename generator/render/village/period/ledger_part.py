@@ -1,4 +1,7 @@
-"""The part of a record's page that only a ledger has: its sums, and what the bank confirmed."""
+"""The part of a record's page that only a ledger has: its sums, and what the bank confirmed.
+
+The "bill" is the monthly statement that the built-in ("stock") page shows; see ``month_bill``.
+"""
 
 from __future__ import annotations
 

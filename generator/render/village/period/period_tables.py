@@ -1,4 +1,9 @@
-"""Draws the table of a period's page, as rows or as a statement with a column for each entity."""
+"""Draws the table of a period's page, as rows or as a statement with a column for each entity.
+
+``drawn`` maps the names of columns to cells that are already HTML, with their links and marks. A "folded" row
+is one line on a phone until it is tapped, and a "fold" is the collapsed history of a corrected row. ``bill``
+is given for a ledger that is shown as a monthly statement. ``ROLE`` is the role of the column of receipts.
+"""
 
 from __future__ import annotations
 
@@ -326,6 +331,7 @@ def named_openings(
         return {}
     names = table.written_words(label_column)
     kinds = table.column(category)
+    # An opening row has its category, such as "brought forward", as its description too.
     openings = [row for row, (name, kind) in enumerate(zip(names, kinds, strict=True)) if name == kind]
     accounts = [table.column(name) for role in ("entity", "account") if (name := table.schema.name_of(role))]
     differing = []

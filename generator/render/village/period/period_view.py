@@ -1,4 +1,8 @@
-"""The view of one record: what every layout has, and a part for each subject."""
+"""The view of one record: what every layout has, and a part for each subject.
+
+The "bill" is a ledger's monthly statement. "Stock" templates are the built-in ones. Each part's class
+explains the fields that ``PeriodView`` repeats under short names.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Finds the sentences of a record's lead that only recite the rows printed below it."""
+"""Finds the sentences of a record's lead that only recite the rows printed below it.
+
+The "lead" is the answer that opens the page. For example, a sentence that only lists the names of a table's
+rows says nothing that the table does not.
+"""
 
 from __future__ import annotations
 

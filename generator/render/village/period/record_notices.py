@@ -43,6 +43,7 @@ def held_back_notice(village_data: VillageData, resource: Resource) -> HeldBackN
 
 
 def _held_line(finding: Finding) -> tuple[str, str, str]:
+    # These findings concern a list of persons and its commitment, the public file with its hash.
     if finding.code.startswith("seal-"):
         return (
             "",

@@ -1,4 +1,8 @@
-"""Folds into each corrected row of a page what it said before, when, why, and which roles changed it."""
+"""Folds into each corrected row of a page what it said before, when, why, and which roles changed it.
+
+A "fold" is a ``<details>`` element, and a "mark" is the badge beside the row's name. A row's "life" is the
+series of its versions.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Draws the cells in which a row says what happened: figures with their units, days, and its state."""
+"""Draws the cells in which a row says what happened: figures with their units, days, and its state.
+
+A schema's ``row`` names the columns that make up a row's one-line summary, such as its title and its state.
+"""
 
 from __future__ import annotations
 
@@ -47,6 +50,7 @@ def _figure_cell(cell: str, unit: str, measure: str, side: str) -> str:
     if side:
         if not cell.strip("-0."):
             return ""
+        # A negative amount is a reversal, and takes the sign of the opposite side.
         sign = "+" if (side == "income") != cell.startswith("-") else "−"
         cell = cell.lstrip("-")
     per = f"/{translate_term(measure)}" if measure else ""

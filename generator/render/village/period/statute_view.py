@@ -1,4 +1,8 @@
-"""Lays out an edition of rules, with what changed against the edition before."""
+"""Lays out an edition of rules, with what changed against the edition before.
+
+"Statute" here means the village's own rules. An article's ``was`` or "sources" are the articles of the former
+edition that it continues. A "fold" is the collapsed history of an article that was corrected.
+"""
 
 from __future__ import annotations
 

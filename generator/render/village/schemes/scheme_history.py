@@ -1,4 +1,7 @@
-"""What a scheme paid, year by year: each batch, and the computed totals of quarters and years."""
+"""What a scheme paid, year by year: each batch, and the computed totals of quarters and years.
+
+A batch is one payment: a list of recipients, or a "committed total" from a public table of totals.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""The bars that show where a period's money went, for all books and for each owner."""
+"""The bars that show where a period's money went, for all books and for each owner.
+
+A "bill" is the statement of a period's money on a ledger's page.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""What the bills of a year and of a month share: bars, the equation, and the entities beneath a sum."""
+"""What the bills of a year and of a month share: bars, the equation, and the entities beneath a sum.
+
+A "bill" is the statement of a period's money for villagers. An "entity" is a body with its own money.
+"""
 
 from __future__ import annotations
 

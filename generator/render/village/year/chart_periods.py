@@ -73,6 +73,7 @@ def period_flows(
     ]
     is_monthly = all(len(file.period.months) > 1 and is_dated(file) for file in longer)
     words = MoneySums(known)
+    # One period with unclassified money is enough to make the sums of all periods neutral.
     neutral = [summary for summary in known if summary.unclassified][:1]
     flows: list[PeriodFlow] = []
     for period, summary in periods:

@@ -176,6 +176,7 @@ def balance_line(
         finding=_comparison(known, since, coverage),
         line="".join(f"M{path}" for path in paths),
         area="".join(f"M{path}V{zero}H{run[0][0]}z" for path, run in zip(paths, runs, strict=True)),
+        # Each dot is a line of almost no length.
         dots="".join(f"M{x},{y}h.01" for run in runs for x, y in run),
         end="M{},{}h.01".format(*runs[-1][-1]),
         zero=zero,

@@ -23,6 +23,7 @@ _CATEGORIES_BY_ICON = {
     "work": ("误工补贴",),
 }
 _ICONS = {category: icon for icon, categories in _CATEGORIES_BY_ICON.items() for category in categories}
+# Characters in a project's name that suggest lighting or power, water, a ramp, or a road or bridge.
 _PROJECT_ICONS = (
     (("灯", "电"), "bolt"),
     (("水", "渠", "塘", "堤", "饮"), "drop"),

@@ -1,4 +1,8 @@
-"""A village's books by calendar year: which periods a year has, which it lacks, and their sums."""
+"""A village's books by calendar year: which periods a year has, which it lacks, and their sums.
+
+A year's "bill" is its page, the annual statement. "Statements" are the tables of sums that count where
+ledgers are missing; see ``counted_books``.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""A period's money by owner and account, over all of the period's files."""
+"""A period's money by owner and account, over all of the period's files.
+
+A "book" is one owner's money in one account. An owner is one of the village's own bodies, or a villagers'
+group. A book is "idle" if the period's files leave it out but its last balance still counts.
+"""
 
 from __future__ import annotations
 

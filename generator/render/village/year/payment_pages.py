@@ -44,7 +44,7 @@ from generator.render.village.year.ledger_year import (
 from generator.subjects.finance.totals import SIDES
 
 ROWS_PER_PAGE = 500
-# The name of the answer on what was spent on hospitality.
+# The name of the answer on what was spent on hospitality. "Guests" means such spending throughout.
 GUESTS = "guests"
 # A ready-made search, whose hits are listed and never added up. No list of words is complete, so a
 # search without hits proves nothing and is not mentioned.
@@ -196,6 +196,7 @@ class YearPayments:
 
     def pages(self, renderer: Renderer) -> Iterator[Page]:
         """Yield the listing, in as many pages as it takes."""
+        # Negating before and after the floor division rounds up.
         page_count = -(-len(self.payments) // ROWS_PER_PAGE)
         urls = [part_url(self.url, number) for number in range(1, page_count + 1)]
         for number, url in enumerate(urls, start=1):

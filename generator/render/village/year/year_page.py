@@ -1,4 +1,8 @@
-"""The year as a bill: where the money came from and went, what was built, and what is owed."""
+"""The year as a bill: where the money came from and went, what was built, and what is owed.
+
+A "bill" is the statement of a period's money for villagers. The "listing" is the page with all of the year's
+payments. ``sums.choose`` picks its second wording if some money has no standard category; see ``money_sums``.
+"""
 
 from __future__ import annotations
 

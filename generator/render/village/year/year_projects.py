@@ -1,4 +1,8 @@
-"""What was built in a year: the projects of its table, and those that its ledger paid for."""
+"""What was built in a year: the projects of its table, and those that its ledger paid for.
+
+A project is a "thing" (see ``thing_finder``). Its ``rule`` names the columns of its state (``now``), of the
+amount paid (``done``) and of the dates of its ``steps``.
+"""
 
 from __future__ import annotations
 
