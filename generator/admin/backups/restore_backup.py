@@ -29,8 +29,7 @@ from generator.core.git.remote.passwords import without_password
 from generator.core.git.remote.receipt_refs import RECEIPTS
 from generator.core.git.remote.remote_sync import refs_below
 from generator.core.git.run_git import git_lines, git_output, git_text, run_git
-from generator.core.language import _, join_list
-from generator.core.language.punctuation import join_list, with_qualifier
+from generator.core.language import _, join_list, with_qualifier
 from generator.core.values.finding import SetupError
 from generator.privacy.purge.erased_history import prune
 from generator.publish.storage.release_folders import open_target
