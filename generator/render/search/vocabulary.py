@@ -1,7 +1,7 @@
 """The one file of words and sounds with which every village of a county reads a question.
 
-The words come from vocabulary.txt, whose comments explain the marks with which its lines begin. "Sounds" are
-the pinyin of the words' characters.
+The words come from vocabulary.txt, whose comments explain the marks with which its lines begin.
+"Sounds" list the common characters, and those of the words, by their pinyin syllable.
 """
 
 from __future__ import annotations
