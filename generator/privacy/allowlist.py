@@ -21,7 +21,9 @@ from generator.read.formats.csv_layout import labels_of
 from generator.read.formats.text_piece import TOO_MANY_ROWS
 
 FILE = "site_config/privacy_allow.yaml"
+# The kinds of leak that concern a whole file or column, and not one value.
 _ABOUT_FILES = (PERSON_LIST, PARTY_COLUMN, UNREAD_FILE)
+# A pattern without such a character, like **/*.*, would cover all files.
 _LITERAL_CHAR = re.compile(r"[^*?/.]")
 # The scan's own folder, and every folder that the layers in pyproject.toml let it import.
 _SCAN_FOLDERS = ("privacy", "subjects", "read", "core")

@@ -18,6 +18,7 @@ SETTINGS = "site_config/county.yaml"
 # The files that list the phone numbers of offices.
 NAMES = frozenset(("village.yaml", "township.yaml", "county.yaml"))
 _PHONES = ("phone", "office_phone")
+# The settings that name a folder of records, each with its default.
 _ROOTS = {"content": "content", "private_content": ""}
 
 

@@ -1,4 +1,8 @@
-"""Passes what an extractor yields to the detectors."""
+"""Passes what an extractor yields to the detectors.
+
+A ``Piece`` is a text with its position in a file, and a ``PieceRow`` is the cells of one row. A "hit" is a
+span of a piece that looks personal. ``offices`` are the contacts that may be published.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Finds the names and sensitive keywords of one text, in both languages."""
+"""Finds the names and sensitive keywords of one text, in both languages.
+
+In 张三患癌症 (Zhang San has cancer), the keyword is a "fact" of the kind "health", and the name is "linked"
+to it. ``text_analysis`` describes the result.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 
 The ``claim_*`` functions are detectors that ``Numbers.claim`` runs. A ``position`` is an index into the
 joined digits.
+
+一卡通 is the card to which subsidies are paid. To "claim" digits is to report them, so that later detectors
+skip them. ``digit_runs`` explains runs, and the gaps NEAR, WEAK, WIDE and FAR.
 """
 
 from __future__ import annotations
@@ -22,6 +25,7 @@ _NON_CARD_LABELS = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)
 _KIND_BY_LABEL = {NumberLabel.ACCOUNT: "account", NumberLabel.SOCIAL: "social-card"}
 _CARD_FIRST_DIGITS = frozenset("234569")
 _UNLABELLED_LENGTHS = range(15, 22)
+# Words for an account, a card, a passbook, or paying into one.
 _ACCOUNT_WORD = lazy_regex("[账帐][号户]|卡|折|[转打汇]入|ACCOUNT|CARD")
 
 
@@ -45,6 +49,7 @@ def claim_card(numbers: Numbers, position: int) -> bool:
 def _is_valid_card(numbers: Numbers, position: int, digits: str) -> bool:
     if numbers.label(position) in _NON_CARD_LABELS:
         # One document number in a thousand passes as a card, so require the form that villagers' cards have.
+        # 62 begins the number of a UnionPay card.
         return digits.startswith("62") and len(digits) in (16, 19) and is_domestic_card(digits)
     if is_domestic_card(digits):
         return True
@@ -139,6 +144,7 @@ def _touches_letters(numbers: Numbers, position: int, length: int) -> bool:
     start, end = numbers.joined.span(position, length)
     before = numbers.text[max(0, start - 4) : start]
     after = numbers.text[end : end + 1]
+    # These letters are labels, and not part of a code. ZH abbreviates 账号 (account number).
     is_after_letter = (
         before[-1:].isascii() and before[-1:].isalpha() and not before.endswith(("CARD", "NO", "ZH"))
     )

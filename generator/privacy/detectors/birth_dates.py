@@ -27,6 +27,7 @@ _LABEL = (
     r"|(?<![A-Z])(?:(?:DATE|YEAR)[ _]OF[ _]BIRTH|BIRTH[ _]?(?:DATE|YEAR)|D\.?O\.?B\.?)"
 )
 _BORN = "(?:出生|出世)于?|(?<![产发])生[于日]|(?<![A-Z])(?:BORN|BIRTHDAY)"
+# What may come between such a word and the date: punctuation, "is", "on", or the name of a calendar.
 _LINK = r"(?:[\s:(,|是为在]|农历|公历|IS|WAS|ON|IN|THE){0,12}"
 _BIRTH = lazy_regex(
     rf"(?:(?P<label>{_LABEL})|{_BORN}){_LINK}(?P<after>{_DATE})"
@@ -41,6 +42,7 @@ _LIMIT_AFTER = lazy_regex(
     "(?:[及或]?[以之]?[前后]|[至到~]|(?:OR|AND) (?:EARLIER|LATER|BEFORE|AFTER))"
 )
 _NUMERAL = lazy_regex(f"[0-9〇零一二三四五六七八九十]+|{_MONTH}")
+# A "trace" is a quick test: a text without one cannot match the slower patterns.
 _CHINESE_TRACE = lazy_regex(r"生(?:[日于辰]|(?<=[出日月号\d\s]生))|出世")
 _ENGLISH_TRACES = ("born", "birth", "birthday", "birthdate", "birthyear", "dob")
 
@@ -50,6 +52,7 @@ def may_hold_birth_date(text: str) -> bool:
     if not text.isascii() and _CHINESE_TRACE.search(text):
         return True
     words = distinct_words(text)
+    # "D.O.B." is read as the three words "d", "o" and "b".
     return not words.isdisjoint(_ENGLISH_TRACES) or words.issuperset("dob")
 
 

@@ -22,6 +22,7 @@ _CREDIT_PREFIX = lazy_regex("1[1239]|2[19]|3[1-59]|4[19]|5[1-59]|6[129]|7[129]|8
 # For these issuers the check digit is enough. Other issuers count only without a document label.
 _DOMESTIC_ISSUER = lazy_regex("62|9558|60|685800|690755|966666|984301|940")
 _OTHER_ISSUER = lazy_regex("4.{15}$|(?:5[1-5]|22|35).{14}$|(?:6[89]|9[08]).{14,17}$")
+# Area codes of three digits and of four, and the digits with which a local number may begin.
 _SHORT_AREA = lazy_regex("010|02[0-5789]")
 _LONG_AREA = lazy_regex("0[3-9]")
 _SUBSCRIBERS = frozenset("2345678")

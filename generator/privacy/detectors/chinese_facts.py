@@ -1,4 +1,8 @@
-"""Decides which of the people named in a Chinese text its sensitive keywords are about."""
+"""Decides which of the people named in a Chinese text its sensitive keywords are about.
+
+A "fact" is one such keyword. In 看望患病的张三 (visiting Zhang San, who is ill) it is about the named
+person. In 李四主任看望患病村民 (Director Li Si visits ill villagers) it is not, because he acts in office.
+"""
 
 from __future__ import annotations
 
@@ -20,6 +24,7 @@ _JOB_TITLES = (
 _OFFICE_WORK = (
     "审[核批查议定]|[复初会]审|复[核查]|核[对查实验定]|评[议审]|批准|监督|签[发批]|[制填]表|编制|整理|汇总"
 )
+# Words just before a name, and just after it, which show that the person acts in office or as a donor.
 _OFFICIAL_BEFORE = lazy_regex(
     rf"(?:{_JOB_TITLES}|(?:{_OFFICE_WORK}|经[办手]|联系|负责|责任|主持|记录|证明|填报|捐[款赠]|主讲)"
     r"(?:人员?|员|小?组)?|(?:组|会|班子)成员|[家商]|乡贤|爱心人士|[由经])[: (]{0,2}$"
@@ -44,13 +49,16 @@ _SERVICE = lazy_regex(".{1,2}(?:修|捐|送|买|建房|理发|服务)")
 _OF_SAME_PERSON = lazy_regex(
     "(?:(?!走访|[看探]望|慰问|资助|帮扶|照[顾料护]|某)[^。;]){0,20},(?:[他她]|本人)身?患?有?"
 )
+# What separates the names of a list: a comma or "and", perhaps after a note in brackets.
 _JOINER = lazy_regex(r"(?:\([^()]{0,12}\))?[、,和与及 \n]{1,3}")
 _SENTENCE_END = lazy_regex("[。;!?\n]")
+# The start of a sentence that continues about the same person: "he", "because", "suffers from", an age.
 _SAME_SUBJECT = lazy_regex(
     r"\s*(?:[其该他她因患系现属是为]|家|本人|身患|确诊|长期|目前|今年|[0-9]{1,2}周?岁)"
 )
 # A keyword before a count is a statistic, and says nothing of the people in an earlier sentence.
 _COUNTED = lazy_regex("[户人员]{0,2}[0-9]+[户人名]")
+# A colon, "as follows" or "list", after which every name shares the keyword.
 _LIST_FOLLOWS = lazy_regex(r"(?::|如下[:。]?|名单[:。]?)\s*(?:[0-9]{1,2}[.、] ?)?$")
 # A word within this many characters of a name, in its sentence, is taken to be about that person.
 _MAX_DISTANCE = 40
@@ -109,6 +117,7 @@ def _is_about_official(text: str, start: int, end: int, fact: Match) -> bool:
     between = text[end : fact.start]
     if _OF_SAME_PERSON.fullmatch(between) or (between.startswith(("的", "之")) and between.isalpha()):
         return True
+    # 因 means "because of", so the keyword gives the official's own reason.
     if between.endswith("因"):
         return True
     return len(between) <= _ADJACENT_DISTANCE + 2 and not _OFFICIAL_AFTER.match(text, end)

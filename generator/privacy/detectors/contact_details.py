@@ -81,6 +81,7 @@ _NON_DIGIT = lazy_regex("[^0-9]")
 # The prefilter maps digits to 0 and letters to A, and deletes the separators between a number's groups.
 _CLASSES = bytes.maketrans((string.digits + string.ascii_letters).encode(), b"0" * 10 + b"A" * 52)
 _SEPARATORS = b" .-()"
+# In the classes above, an IBAN is two letters, two digits and at least eleven more of either.
 _IBAN_TRACE = re.compile(rb"AA00[A0]{11}")
 # Full-width letters and digits, and unusual spaces and dashes.
 _VARIANT = lazy_regex("[０-９＠-Ｚａ-ｚ\u00a0\u2000-\u2013\u202f\u2212]")

@@ -1,6 +1,9 @@
 """Joins the digits of a text across separators, keeping the position of each digit.
 
 A ``position`` is always an index into the joined digits; ``start`` and ``end`` are offsets in the text.
+
+A "run" is a stretch of adjacent digits. For example, "12-345 and 6" has three runs, and its joined digits
+are "123456". The gap before the 3 is WEAK, and that before the 6 is WIDE.
 """
 
 from __future__ import annotations
@@ -10,6 +13,7 @@ from bisect import bisect_right
 from itertools import pairwise
 from typing import NamedTuple
 
+# Separates the cells of a row when they are joined into one text.
 CELL = "\x1f"
 # The gap before a digit: NEAR is none, WEAK a separator within a number, WIDE words or a cell border,
 # FAR too wide to join.
@@ -18,6 +22,7 @@ WEAK = 1
 WIDE = 2
 FAR = 3
 _MAX_GAP = 12
+# Digits, or an X that may be the check digit of an identity number: after 17 digits, or on its own.
 _RUN = re.compile(r"[0-9]+|(?<=[0-9]{17})[X×](?![X×*])|(?<![A-Z×*])[X×](?![0-9A-Z×*])")
 _SEPARATORS = frozenset(" -._/\\()·+\n\r\u200b'\"")
 

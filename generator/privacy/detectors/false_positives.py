@@ -10,6 +10,7 @@ from generator.privacy.detectors.check_digits import PROVINCES, is_credit_code
 from generator.privacy.detectors.digit_runs import DigitRun
 from generator.privacy.detectors.number_labels import NumberLabel
 
+# In order: a date, a number with commas, a decimal, a time, and a number with a unit.
 _DATE_OR_AMOUNT = lazy_regex(
     r"(?:19|20)[0-9]{2}[-/.年][0-9]{1,2}(?:[-/.月][0-9]{1,2})?"
     r"|(?<![0-9])[0-9]{1,3}(?:,[0-9]{3}){1,6}(?![0-9])(?:\.[0-9]{1,4})?"
@@ -17,6 +18,7 @@ _DATE_OR_AMOUNT = lazy_regex(
     r"|(?<![0-9])[0-9]{1,2}:[0-9]{2}(?![0-9])"
     r"|[0-9]{1,15} ?(?:%|元|万|亩|户|人|公斤|斤|米|吨|年|月|日|号|岁|度|方|个|条|次|份|平)"
 )
+# A UUID, a hash, or 18 characters that may be a unified credit code.
 _CODE = lazy_regex(
     r"(?<![0-9A-Z])(?:[0-9A-F]{8}-[0-9A-F]{4}-[0-9A-F]{4}-[0-9A-F]{4}-[0-9A-F]{12}|[0-9A-F]{32,128})(?![0-9A-Z])"
     r"|(?<![0-9A-Z])[0-9A-HJ-NPQRTUWXY]{18}(?![0-9A-Z])"

@@ -1,4 +1,7 @@
-"""Detects numbers with letters: passports, permits, social-security cards and licence plates."""
+"""Detects numbers with letters: passports, permits, social-security cards and licence plates.
+
+A "paper" is an identity document. Most of these numbers count only after a label such as 护照 (passport).
+"""
 
 from __future__ import annotations
 
@@ -10,6 +13,7 @@ from generator.privacy.detectors.check_digits import is_old_foreign_permit
 from generator.privacy.detectors.number_labels import NumberLabel, label_before
 from generator.privacy.leaks import Match, error
 
+# The character for each province, with which a licence plate begins.
 PLATE_PROVINCES = "京津沪渝冀豫云辽黑湘皖鲁新苏浙赣鄂桂甘晋蒙陕吉闽贵粤青藏川宁琼"
 _LETTERED = lazy_regex(
     r"(?<![0-9A-Z])(?:(?P<permit>[A-Z]{3}[0-9]{12})|(?P<hong_kong>[A-Z]{1,2}[0-9]{6}\([0-9A]\))"

@@ -1,4 +1,9 @@
-"""Detects identity numbers, and tracks which digits of a text a detector has claimed."""
+"""Detects identity numbers, and tracks which digits of a text a detector has claimed.
+
+An identity number has 18 characters: region (6), date of birth (8), sequence (3) and check digit. An "old"
+one has 15 digits, with a two-digit year and no check digit. ``digit_runs`` explains runs, and the gaps
+NEAR, WEAK, WIDE and FAR.
+"""
 
 from __future__ import annotations
 
@@ -22,6 +27,7 @@ from generator.privacy.detectors.false_positives import is_part_of_date_or_amoun
 from generator.privacy.detectors.number_labels import NumberLabel, label_before
 from generator.privacy.leaks import Match, error
 
+# A separator or "and" between two numbers, after which the second has the label of the first.
 _LIST_MARKS = re.compile("[、,;/和及与]{1,2} ?")
 _OLD_ID_GROUPINGS = ((6, 6, 3), (6, 9), (12, 3))
 _NON_ID_LABELS = (NumberLabel.DOCUMENT, NumberLabel.CREDIT, NumberLabel.PLACE)
@@ -210,6 +216,7 @@ def _claim_labelled(numbers: Numbers, position: int) -> bool:
 def _concatenated_kinds(digits: str) -> list[str]:
     """Return the kinds of the numbers that an overlong run concatenates; [] when it does not split."""
     if not digits:
+        # The list must not be empty, because that would mean failure.
         return ["end"]
     if len(digits) > 60 or digits == "X":
         return []

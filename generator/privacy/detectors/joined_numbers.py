@@ -1,4 +1,8 @@
-"""Decides whether digit groups split by the layout form one personal number."""
+"""Decides whether digit groups split by the layout form one personal number.
+
+For example, a card number may be wrapped over two lines of a narrow cell, or written with one digit in each
+box of a form. A number is "proven" if its check digit is valid.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Detects partly masked values that reveal too much, alone or in combination."""
+"""Detects partly masked values that reveal too much, alone or in combination.
+
+For example, 138****0000 hides enough of a mobile number. If the same person's number appears elsewhere as
+1380013****, the two together reveal all of it.
+"""
 
 from __future__ import annotations
 
@@ -15,14 +19,18 @@ from generator.privacy.leaks import Match, error
 
 Where = TypeVar("Where", bound=Hashable)
 
+# Digits mixed with mask characters, perhaps in groups.
 _TOKEN = lazy_regex(r"(?<![0-9A-Z*×])[0-9X*×](?:[ -]?[0-9X*×]){5,35}(?![0-9A-Z])")
 _VISIBLE_HAN = "[\u3400-\u4dbf\u4e00-\u9fff\U00020000-\U000323af]{0,2}"
+# A partly masked name, such as 张*三: what is visible before the mask, the mask, and what follows it.
 _NAME = lazy_regex(rf"\s*({_VISIBLE_HAN})(\*{{1,4}}|[×X]{{2,3}})({_VISIBLE_HAN})\s*")
 _HIDDEN = lazy_regex(r"[*×X]{2}|\*")
 _MASK_CHARS = frozenset("*＊×xX" + MASK_MARKS)
+# Phrases such as 身份证后四位 ("last four digits of the ID card").
 _TAIL_WORD = "(?:身份证|证件|身份)(?:号码?)?(?:的)?(?:后|末|最后|尾)(?:[四五六4-6])?(?:位数?|号|数)?"
 _TAIL = lazy_regex(rf"{_TAIL_WORD}[^0-9,;。\n]{{0,3}}(?P<seen>[0-9]{{3,5}}[0-9X])(?![0-9])")
 _TAIL_HEADING = lazy_regex(_TAIL_WORD)
+# An identity number whose middle is replaced with dots, underscores, hashes, question marks or hyphens.
 _BLANKED = lazy_regex(
     r"(?<![0-9])(?P<seen>(?:1[1-5]|2[1-3]|3[1-7]|4[1-6]|5[0-4]|6[1-5])[0-9]{4}(?:[0-9]{4}|"
     r"[0-9]{8})?([._#?-])\2{3,13}[0-9]{1,3}[0-9X])"

@@ -14,8 +14,10 @@ _NAME_SHAPE = lazy_regex(rf"\s*(?:[{_HAN}]|(?:the )?[A-ZÀ-Þ]|[a-z]+ [a-z]+\s*$
 _NOTE = lazy_regex(r"[(（][^()（）]*[)）]")
 # A household may be called after its head.
 _HOUSEHOLD = lazy_regex("(?:一?家|户|等)$")
+# Words that a cell of names may also have, as in "the Okafor family".
 _BESIDE_NAMES = frozenset(("and", "the", "family", "household"))
 _BETWEEN_NAMES = lazy_regex("[、,;/·]")
+# The last characters of places, offices and firms: village, town, bureau, school, shop and so on.
 _FIRM_ENDINGS = "村镇乡县组社队会局站所院校店厂场司行部"
 _LONGEST_CHINESE_NAME = 3
 _LONGEST_CELL = 400
@@ -83,6 +85,7 @@ def name_in_entry(line: str) -> str:
 
 
 def _is_chinese(text: str) -> bool:
+    # The blocks of Chinese characters begin at U+2E80.
     return any(character > "\u2e7f" for character in text)
 
 

@@ -25,7 +25,9 @@ DOUBTFUL = "doubtful-name"
 TITLE = "\x1ftitle"
 Cells = Sequence[tuple[str, str]]
 
+# Status, owner, account, group, item, period, post and duties.
 _FIXED_HEADING = lazy_regex("(?:状态|主体|账户|组|项目|期间|职务|职责|分工)$")
+# Category, type, kind, method, form and channel.
 _CATEGORY_HEADING = lazy_regex("(?:类别|类型|种类|方式|形式|渠道|途径)$")
 # The categories of our schemas that read like a fact. A hook scans without schemas.
 _STANDARD_WORDS = frozenset(("困难帮扶", "应急救助", "助学", "儿童游乐场地"))
@@ -36,6 +38,7 @@ _OFFICIAL_HEADING = lazy_regex(
     "调解员|网格长|候选人|书记|领导|干部|代表人|捐赠方|提[出议]|发布|监督|担任|施工|咨询"
 )
 _AFTER_NAME = lazy_regex("[(、,/0-9]")
+# Four to six characters that do not end like the name of a place or a firm.
 _LONG_NAME = lazy_regex("[\u3400-\u9fff]{4,6}(?<![村组社会户民司厂场店站所心校院])")
 # Paid to everybody of an age, by a list that has no column for it.
 _UNIVERSAL_BENEFITS = {(WELFARE, "高龄补贴"), (WELFARE, "高龄津贴")}

@@ -17,7 +17,9 @@ _INVISIBLE_CHARS = (
 _DASHES = "\u2010\u2011\u2012\u2013\u2014\u2015\u2043\u2212\u2796\ufe58\ufe63"
 _DOTS = "\u00b7\u2027\u2219\u22c5\u30fb\uff65"
 MASK_MARKS = "\u2022\u2217\u2588\u25a0\u25cf\u2605\u2731\u2732\u203b\u25aa\u2b1b\u26ab"
+# The Cyrillic, Greek and Roman-numeral characters that look like X.
 _LETTER_X = "\u0425\u0445\u03a7\u03c7\u2169\u2179"
+# Ranges of code points with the digits of other scripts, and with raised, circled and mathematical digits.
 _DIGIT_BLOCKS = (
     *((first, first + 10) for first in (0x660, 0x6F0, 0x966, 0x9E6, 0xE50, 0xF20, 0x1810)),
     *((0xB2, 0xBA), (0x2070, 0x208A), (0x2460, 0x2469), (0x2474, 0x247D), (0x2488, 0x2491)),

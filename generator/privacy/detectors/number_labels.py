@@ -1,4 +1,9 @@
-"""Recognises the words beside a number, or above its column, that say what kind of number it is."""
+"""Recognises the words beside a number, or above its column, that say what kind of number it is.
+
+SOCIAL is a social-security or health-insurance card. CREDIT is an organisation's unified credit code,
+DOCUMENT is the number of a voucher, contract or the like, and PLACE is a coordinate. Those last three are
+not personal.
+"""
 
 from __future__ import annotations
 
@@ -61,6 +66,7 @@ _IN_HEADING = {label: lazy_regex(words) for label, words in _WORDS.items()}
 FREE_HEADING = re.compile(
     r"(?:备注|说明|摘要|内容|其他|附注|正文|列|栏|第)?[0-9一二三四五六七八九十A-Z]{0,2}列?"
 )
+# What may separate a label from its number: a few letters, signs, or words for "number" and "is".
 _NEXT_TO = re.compile(r"[A-Z号码为是第:：#.\s(\[（\-/'\"]{0,6}")
 # How many characters before a number are searched for a label.
 _WINDOW_LENGTH = 24

@@ -22,11 +22,13 @@ _NAME_LIKE_WORDS = (
     "黄[豆牛金]|李子|陈旧|宁静|段落|顾问|"
     "于[是20一]|单元|单位|华侨|贺年|雷雨"
 )
+# Words that may directly precede a name, such as 村民 (villager), 患者 (patient) and 付给 (paid to).
 _ROLES = (
     "村民|居民|户主|申请人|组员|社员|老人|学生|儿童|同学|同志|患者|病人|孤儿|其子|其女|之子|之女|儿子|"
     "女儿|孙子|孙女|丈夫|妻子|父亲|母亲|"
     "监护人|户|慰问|看望|资助|救助|发给|付给|支付|走访|姓名[:：]?"
 )
+# What may directly follow a name: punctuation, a particle, a title, or a word about age or health.
 _AFTER = (
     r"$|[\s,;:.。、()（）]|[因患系的为于家之和与住男女在有是已正0-9一二三四五六七八九十]|"
     "同志|先生|女士|老人|大爷|大妈|奶奶|爷爷|夫妇|出生|生于|今年|现年|确诊|就读|年龄|突发|长期|"
@@ -36,7 +38,9 @@ _PERSON = lazy_regex(
     rf"(?:^|(?<=[\s,;:。、()\x1f0-9])|(?:{_ROLES}) ?)(?!{_NAME_LIKE_WORDS})"
     rf"(?P<name>(?:{_COMPOUND}|[{SURNAMES}])(?:{_GIVEN_NAME}))(?<![村镇乡县市组社区队会局站所院校店厂])(?={_AFTER})"
 )
+# A whole cell that is a short name, or a longer one with a middle dot, as minority names have.
 _CELL = lazy_regex(rf"(?:(?:{_COMPOUND}|[{_HAN}])(?:{_GIVEN_NAME})|[{_HAN}]{{2,8}}·[{_HAN}·]{{2,12}})")
+# Cells that have the shape of a name, such as 合计 (total) and 全村 (whole village).
 _NOT_NAMES = lazy_regex(
     "[合小总]计|全村|全体|各[组户]|无|[村居]民|农户|老人|儿童|学生|其他|本村|(?:村)?集体|[村居]委会|户主|姓名"
 )

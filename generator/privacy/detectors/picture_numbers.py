@@ -2,6 +2,9 @@
 
 A "code" is a QR code or a barcode, a "view" is the picture as read in one direction, and a ``Phrase`` is a
 sequence of neighbouring digit groups in one row.
+
+A line ``stands`` if it runs vertically. ``view.spaced`` are the lines that were read a second time because
+their digits are far apart, as in the boxes of a form.
 """
 
 from __future__ import annotations
@@ -38,6 +41,7 @@ _MAX_CONTINUATIONS = 4
 _FULL_LINE = 4
 _MIN_SERIAL_LENGTH = 7
 _MIN_CONFIDENCE = 0.6
+# A letter among digits, which OCR has read in place of 0 or 1.
 _MISREAD = lazy_regex(r"(?<=[0-9]{2})[OIL](?=[0-9]{2})")
 _NUMERALS = str.maketrans("〇○零一二三四五六七八九壹贰叁肆伍陆柒捌玖", "000" + "123456789" * 2)
 _CHINESE_DIGITS = lazy_regex(f"[{''.join(map(chr, _NUMERALS))}]{{11,}}")

@@ -87,6 +87,7 @@ _WITHOUT_SEPARATORS = _byte_class_table(b"").replace(b"X", b"0")
 _SEPARATORS = b" \t-._/\\()+\r" + bytes.fromhex(
     "80 88 89 8b 8c 8d 8e 8f 90 91 92 93 94 95 a0 b7 bb bc bf c2 e2 e3 ef"
 )
+# In these patterns, 0 stands for any digit. This one is six digits that are not followed by decimals.
 _LONG_RUN = re.compile(rb"000000(?!0{0,3}\.)")
 # The second pattern also matches a number in four cells of four digits.
 _SPLIT_NUMBERS = (b"000-0000", b"000,0000,0000")
@@ -136,6 +137,7 @@ def _has_number(text: str, raw: bytes) -> bool:
     has_x = _LETTER_X in written
     if has_x and any(x_mask in written for x_mask in _X_MASKS):
         return True
+    # H stands for a byte that is not ASCII. A plate begins with a Chinese character and a letter.
     may_be_plate = (has_letter and b"HA" in written) or (has_x and b"HX" in written)
     return may_be_plate and _PLATE.search(text) is not None
 

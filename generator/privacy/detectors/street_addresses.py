@@ -12,7 +12,9 @@ from generator.privacy.detectors.normalise import normalise
 from generator.privacy.detectors.text_analysis import Span
 
 _NUMBER = "[0-9一二三四五六七八九十]{1,5}"
+# The number must not continue, or be followed by a unit such as yuan, mu or persons.
 _NO_UNIT = "(?! ?[0-9.元万亩人户年平米:%])"
+# A flat, such as 3栋2单元501室 (building 3, entrance 2, room 501) or 3-2-501室.
 _ROOM = (
     rf"{_NUMBER} ?(?:栋|幢|号楼|座) ?(?:{_NUMBER} ?(?:单元|门|梯) ?)?(?:{_NUMBER}[楼层] ?)?"
     rf"[0-9]{{3,4}}(?: ?(?:室|号(?!会议|办公|窗)|房))?{_NO_UNIT}"
@@ -27,6 +29,7 @@ _NO_HOUSE = (
     r"\w?[井泵池塘桥路渠沟闸田棚车线杆]|地块|窗口|公告|[文令机楼票样台变标]|"
     "前|[上中下]午|晚|至|到|~|[-、][0-9]+号"
 )
+# A house number after a street, a village or a group, such as 三组12号.
 _HOUSE = rf"(?:{_STREET}) ?(?P<house>{_NUMBER}(?:附{_NUMBER}|-[0-9]{{1,4}})? ?号)(?! ?(?:{_NO_HOUSE}))"
 _FURTHER_PART = (
     rf"院|[附之]{_NUMBER}号?| ?{_NUMBER} ?(?:号楼|[栋幢座楼层室]|单元)"

@@ -2,6 +2,10 @@
 
 The ``claim_*`` functions are detectors that ``Numbers.claim`` runs. A ``position`` is an index into the
 joined digits.
+
+To "claim" digits is to report them, so that later detectors skip them. ``digit_runs`` explains runs, and
+the gaps NEAR, WEAK, WIDE and FAR. A "grouping" is the lengths of a number's runs: (3, 4, 4) for a mobile
+number that is written with two spaces.
 """
 
 from __future__ import annotations
@@ -37,6 +41,7 @@ _MOBILE_GROUPINGS = frozenset(
     | {(1,) * 11, (3, 2, 2, 2, 2), (3, 2, 3, 3), (3, 3, 2, 3), (3, 4, 2, 2), (1, 3, 3, 4), (4, 7)}
 )
 _USUAL_GROUPINGS = frozenset({(3, 4, 4), (3, 8), (7, 4), (3, 3, 5), (1, 10)})
+# What may precede the eleven digits of a mobile number, and the length of both together.
 _COUNTRY = (("0086", 15), ("86", 13), ("0", 12), ("", 11))
 _CENTS = lazy_regex(r"\.[0-9]{2}(?![0-9])")
 _LETTERS_BEFORE = lazy_regex("[A-Z]{0,9}$")

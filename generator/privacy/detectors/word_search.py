@@ -1,4 +1,7 @@
-"""Builds expressions that search a long text for many words in one fast pass."""
+"""Builds expressions that search a long text for many words in one fast pass.
+
+For example, 出院 is searched as 院 with a look back at 出, because 出 is common in ledgers.
+"""
 
 from __future__ import annotations
 

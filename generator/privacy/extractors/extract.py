@@ -1,6 +1,6 @@
 """Picks the extractor for a file by its content, whatever its name claims.
 
-Extractors yield ``Piece`` (a text with its position), ``Row`` and ``Notice``: see
+Extractors yield ``Piece`` (a text with its position), ``PieceRow`` and ``Notice``: see
 ``read/formats/text_piece.py``.
 """
 
@@ -54,6 +54,7 @@ _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _ZIP = (b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08")
 _GZIP = b"\x1f\x8b"
 _SQLITE = b"SQLite format 3\0"
+# The bytes of SQLite's header that count the changes to the file.
 _CHANGE_COUNTER = slice(24, 28)
 _IMAGES = (b"\xff\xd8\xff", b"\x89PNG\r\n\x1a\n", b"GIF8", b"II*\0", b"MM\0*", b"BM")
 _FILE_TYPE_BOX = b"ftyp"
@@ -166,6 +167,7 @@ class _FileExtractor:
         if not texts:
             yield unreadable(FORMAT)
             yield from raw_runs(content)
+        # No encoding decodes the whole file.
         elif not readings(content):
             yield unreadable(ENCODING)
             yield from _lines_of_damaged(texts)
@@ -265,5 +267,6 @@ def may_hold_personal_data(text: str, prefilter: Callable[[str], bool] = may_mat
 def is_image(content: bytes) -> bool:
     """Return whether these are the bytes of a picture."""
     if content.startswith(_IMAGES) or (content.startswith(b"RIFF") and content[8:12] == b"WEBP"):
+        # A text may begin with "BM" too. A bitmap has four reserved zero bytes after its size.
         return not content.startswith(b"BM") or content[6:10] == b"\0\0\0\0"
     return content[4:8] == _FILE_TYPE_BOX and content[8:12] in _READABLE_BRANDS

@@ -31,6 +31,7 @@ _DIGITS = lazy_regex(r"\d[\d -]{5}")
 _WITHIN_LINE = rf"(?:/?(?:{'|'.join(_INLINE_NAMES.split())})\b[^<>]*>|!--[^<>]*-->)"
 # Digits on both sides of such tags; a pattern that begins with a fixed character is found much faster.
 _SPLIT = lazy_regex(rf"<(?<=\d<){_WITHIN_LINE}(?:<{_WITHIN_LINE})*[\s-]?\d")
+# A character reference for an ASCII or full-width digit, such as &#49; or &#xff11;.
 _DIGIT_REFERENCE = lazy_regex(r"&#0*(?:x0*3\d|4[89]|5[0-7]|x0*ff1\d|6530[0-5]|6529[6-9])", re.IGNORECASE)
 
 

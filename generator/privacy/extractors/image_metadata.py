@@ -30,6 +30,7 @@ from generator.read.formats.text_piece import (
 # Pillow logs the oddities of a file to the terminal.
 logging.getLogger("PIL").setLevel(logging.CRITICAL)
 _FORMATS = ("JPEG", "PNG", "WEBP", "TIFF", "GIF", "BMP", "AVIF")
+# The numbers of two GPS tags in Exif.
 _LATITUDE = 2
 _LONGITUDE = 4
 # The tags that Windows writes: XPTitle, XPComment, XPAuthor, XPKeywords and XPSubject.

@@ -11,6 +11,7 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.text_piece import Extracted, IsClean, Piece, never_clean
 
 # A string that is never closed reaches to the end, so that no text is read twice.
+# The groups are a string, the colon that makes it a key, a number, and any other word.
 _TOKEN = lazy_regex(r'"((?:[^"\\]|\\.|\\\Z)*+)(?:"|\Z)(\s*+:)?|(-?\d[\d.eE+-]*)|([^\s"{}\[\],:]+)', re.DOTALL)
 _ESCAPE = lazy_regex(r'\\(?:u([0-9a-fA-F]{4})|(["\\/bfnrt]))')
 _SHORT_ESCAPES = {"b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t"}

@@ -19,6 +19,7 @@ _EMPHASIS = lazy_regex(
 )
 # On a custom page, an attribute list after a link or emphasis is not shown: *138*{ .big }00138000.
 _ATTRIBUTE_LIST = lazy_regex(r"(?<=[*_`)\]>])\{[^}\n]*+\}")
+# The line below a table's headings, such as |---|:--:|.
 _RULER = lazy_regex(r"\s*+\|?\s*+:?-++:?\s*+(?:\|\s*+:?-++:?\s*+)*+\|?\s*+$")
 
 

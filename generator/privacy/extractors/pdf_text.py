@@ -38,10 +38,12 @@ from generator.read.formats.text_piece import (
 )
 
 _GARBLED_SHARE = 0.3
+# A page whose shapes have fewer corners than these is not searched for a drawn barcode or QR code.
 _MIN_BARCODE_CORNERS = 80
 _MIN_QR_CORNERS = 400
 _MAX_PICTURES = 8
 _ANNOTATION_KEYS = ("/Contents", "/T", "/V", "/DV", "/RC", "/Subj", "/TU", "/NM")
+# PDF's operators that fill a path, stroke it, and set a colour.
 _FILLS = (b"f", b"F", b"f*", b"B", b"B*", b"b", b"b*")
 _STROKES = (b"S", b"s")
 _COLOURS = (b"g", b"rg", b"k", b"sc", b"scn")
@@ -236,6 +238,7 @@ class PageShapes:
             [float(operand) for operand in operands if isinstance(operand, int | float)] if operands else []
         )
         fill, stroke, width = self._states[-1]
+        # q and Q save and restore the state, and w sets the line width. re, m, l, c, v and y build a path.
         if operator == b"q":
             self._states.append(self._states[-1])
         elif operator == b"Q" and len(self._states) > 1:

@@ -36,6 +36,7 @@ _MIN_CHAR_CONFIDENCE = 0.5
 _NUMBER_LENGTH = 6
 _MIN_DIGITS = 4
 _HIGH_CONFIDENCE = 0.9
+# A label for a phone, identity, account or card number with at most six digits after it: a cut-off number.
 _BROKEN_OFF = re.compile(r"(?:手机|电话|身份证|账号|卡号)(?:号码|号)?[:：\s]*(?:[0-9][ -]?){1,6}(?![0-9 -])")
 # What is left of a mobile, a citizen's or a card's number whose middle a stamp hides.
 _INCOMPLETE = re.compile(

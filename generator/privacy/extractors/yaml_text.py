@@ -20,6 +20,7 @@ from generator.read.formats.yaml_table import YamlTable, yaml_table
 _MAX_FIELDS = 60
 _UNMASKED_CHAR = lazy_regex(r"[^*\s]")
 _DIGIT = lazy_regex(r"\d")
+# The "|" or ">" that begins a block of text. A "#" on the lines of such a block does not begin a comment.
 _BLOCK = lazy_regex(r"[|>][+-]?\d?[+-]?\s*(?:#.*)?$")
 _KEY = lazy_regex(r"\s*+(?:- ++)*+([^\s:#\[{][^:#\[{]*+):(?:\s|$)")
 # The comments that no entry has claimed yet, by the line that they are about.

@@ -1,4 +1,7 @@
-"""Detects purged commits and objects that reappear in a push or remain in a repository."""
+"""Detects purged commits and objects that reappear in a push or remain in a repository.
+
+The ``records`` are purge records, each of which describes one rewrite; see ``purge_record``.
+"""
 
 from __future__ import annotations
 
@@ -68,6 +71,7 @@ def check_push(repo_root: Path, pushed: str) -> tuple[str, list[Finding]]:
     new = new or "HEAD"
     # A server's hook names its repository in the environment.
     repo_root = Path(git_output(repo_root, "rev-parse", "--absolute-git-dir", in_hook=True) or repo_root)
+    # An id of zeros means a deleted branch, and git would read a leading hyphen as an option.
     if not new.strip("0") or new.startswith("-") or old.startswith("-"):
         return pushed, []
     has_base = bool(old.strip("0.") and commit_of(repo_root, old))

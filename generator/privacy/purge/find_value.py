@@ -132,6 +132,7 @@ def find_values(
 
 
 def _is_chained(path: str) -> bool:
+    # The publication log and the purge records, which a purge may not edit.
     return is_log_file(path) or is_below(path, (PURGES,))
 
 

@@ -1,4 +1,7 @@
-"""Finds and replaces a leaked value in every spelling and encoding that a file may use."""
+"""Finds and replaces a leaked value in every spelling and encoding that a file may use.
+
+For example, the value 12345678 also matches "1234 5678", "1234-5678" and the same digits in full width.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +32,9 @@ _ESCAPES = (
 _MOST_SEPARATORS = 40
 # A name of two characters may end one record and begin the next by chance; a long number may not.
 _LONG_ENOUGH_TO_WRAP = 8
+# The start of a line that is a YAML list entry, a YAML key or a CSV row.
 _NEXT_RECORD = re.compile(r'\n(?: *- | *[^\s:]+:\s|[^\s,;"]*[,;\t])')
+# The fewest characters that a value may have; see ValueTooShortError.
 _SHORTEST = 5
 _SHORTEST_CHINESE = 2
 _INVISIBLE_CATEGORIES = ("Cc", "Cf", "Mn", "Zs")
@@ -253,6 +258,7 @@ def _trie(values: Iterable[str], gaps: bytes, encoding: str) -> bytes:
 
 
 def _shared_start(values: list[str]) -> str:
+    # The common prefix of all values is that of the first and the last in sorted order.
     pairs = zip(min(values), max(values), strict=False)
     return "".join(character for character, _other in takewhile(lambda pair: pair[0] == pair[1], pairs))
 
@@ -262,6 +268,7 @@ def _forms(character: str, encoding: str) -> Iterator[bytes]:
     for form in dict.fromkeys((character, character.lower())):
         yield _encoded(form, encoding)
         if "!" <= form <= "~":
+            # The full-width form of an ASCII character.
             yield _encoded(chr(ord(form) + 0xFEE0), encoding)
     if not character.isascii():
         number = ord(character)
@@ -292,7 +299,7 @@ def _encoded(text: str, encoding: str) -> bytes:
     try:
         return re.escape(text.encode(encoding))
     except UnicodeEncodeError:
-        return b"(?!)"
+        return b"(?!)"  # a pattern that never matches
 
 
 def _either(forms: Iterable[bytes]) -> bytes:

@@ -22,10 +22,10 @@ _TARGET_BYTES = 200_000
 _QUALITIES = (82, 74, 66, 58, 50)
 _SMALL_QUALITIES = (45,)
 _ILLUSTRATION_QUALITY = 88
-_CLEAR_FRAME = 2
+_CLEAR_FRAME = 2  # the GIF disposal method that clears a frame before the next is drawn
 _FORMATS = ("JPEG", "PNG", "WEBP", "GIF")
 _WHITE = (255, 255, 255)
-_SIXTEEN_BITS = 257
+_SIXTEEN_BITS = 257  # 65,535 / 255
 
 
 def clean_image(content: bytes, bars: Sequence[Bar] = ()) -> bytes:
@@ -52,6 +52,7 @@ def clean_illustration(content: bytes) -> bytes:
     Transparency and animation are kept, because a page's layout may depend on them.
     """
     with _opened(content) as image:
+        # MPO is a JPEG with further pictures appended, as some cameras write it.
         form = (image.format or "").replace("MPO", "JPEG")
         buffer = io.BytesIO()
         frames = []

@@ -1,6 +1,9 @@
 """Turns a PDF with seals, boxes or hidden content into pictures of its pages.
 
 The readable letters are laid over each picture as invisible text, so that the privacy scan needs no OCR.
+
+A "mark" is a PDF annotation, such as a stamp or a box drawn over a number. Its "appearance" (the key /AP)
+tells a PDF reader how to draw it.
 """
 
 from __future__ import annotations
@@ -18,7 +21,9 @@ from generator.privacy.redact.receipt_format import ReceiptRejectedError
 from generator.privacy.redact.render_pdf import Letter, SeenPage, seen_pages
 
 _HIDDEN_FLAGS = 0b100010  # Hidden and NoView
+# The PDF operator that sets a fill colour, by the number of channels: grey, RGB or CMYK.
 _COLOUR_OPERATORS = {1: "g", 3: "rg", 4: "k"}
+# A standard Chinese font for the invisible text. It is only named, not embedded.
 _FONT = (
     "<</Type/Font/Subtype/Type0/BaseFont/STSong-Light/Encoding/UniGB-UTF16-H/DescendantFonts[<</Type/Font"
     "/Subtype/CIDFontType0/BaseFont/STSong-Light/CIDSystemInfo<</Registry(Adobe)/Ordering(GB1)/Supplement 4>>"
@@ -141,6 +146,7 @@ def _inkless_text(letters: Sequence[Letter]) -> Iterator[str]:
         if not letter.joins:
             size = letter.size
             across, up = letter.direction
+            # "3 Tr" makes text invisible, "Tm" positions it, "Tz" stretches it and "Tj" writes it.
             yield f"BT 3 Tr /Text {size:.3f} Tf {_numbers((across, up, -up, across, *letter.start))} Tm"
         goes_on = following is not None and following.joins
         width = math.dist(letter.start, following.start) if goes_on else letter.width

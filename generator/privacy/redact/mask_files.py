@@ -1,4 +1,7 @@
-"""Rewrites a data file with its personal text masked, leaving everything else unchanged."""
+"""Rewrites a data file with its personal text masked, leaving everything else unchanged.
+
+``is_allowed(column, kind)`` says whether the county's allowlist permits that kind of data in a column.
+"""
 
 from __future__ import annotations
 
@@ -50,6 +53,7 @@ def _masked_csv(name: str, text: str, is_allowed: IsAllowed, offices: frozenset[
     table = split_table(text)
     if table is None:
         return None
+    # ``position`` is the index of the row of headings, or negative if there is none.
     separator, rows, position = table
     labels = rows[position] if position >= 0 else []
     titles = [(TITLE, title) for title in titles_above(name, rows, position)]

@@ -20,6 +20,7 @@ _SUFFIXES: Mapping[str, tuple[str, ...]] = {
     _WEBP: ("webp",),
     PDF: ("pdf",),
 }
+# The codes in the header of a HEIC photo, as iPhones take them.
 _HEIF_BRANDS = (b"heic", b"heix", b"heim", b"heis", b"hevc", b"hevx", b"mif1", b"msf1")
 _HEAD = 4_096
 FILE_LIMIT = 32_000_000

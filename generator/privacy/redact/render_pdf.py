@@ -1,4 +1,8 @@
-"""Draws a PDF with PDFium as a reader shows it, and finds out what each page holds but does not show."""
+"""Draws a PDF with PDFium as a reader shows it, and finds out what each page holds but does not show.
+
+A black box drawn over a number, for example, leaves the number in the file. A "part" is one object on a
+page: a text, a picture or a path. A "mark" is an annotation.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +19,7 @@ from PIL import Image, ImageChops
 from pypdfium2 import raw
 
 Point = tuple[float, float]
-_Area = tuple[int, int, int, int]
+_Area = tuple[int, int, int, int]  # left, top, right and bottom, in pixels
 
 _PIXELS = 4_000_000  # A4 at 200 dpi
 _CONTRAST = 24  # of 255: a smaller difference does not catch the eye

@@ -1,4 +1,8 @@
-"""Finds the last day on which a list that waits on a public branch may still be needed."""
+"""Finds the last day on which a list that waits on a public branch may still be needed.
+
+Such a list is in the private folder already, but its line in publications.csv is not merged yet.
+``merged_end`` is the last day that the merged publications.csv gives it, if any.
+"""
 
 from __future__ import annotations
 

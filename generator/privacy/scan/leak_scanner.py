@@ -1,6 +1,8 @@
 """Turns extracted text into leaks, and compares mask styles across all files of one scan.
 
 A ``Piece`` is a text with its position. A mask is the stars in a partly hidden value, as in 138****1234.
+
+``hit.mask`` has another meaning: it is the text that can replace a hit, and is empty if none can.
 """
 
 from __future__ import annotations

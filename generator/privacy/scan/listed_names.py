@@ -1,6 +1,9 @@
 """Finds the names of listed persons in a reason or note about their list.
 
 The list expires, but the reason stays in the history.
+
+A "list" is a private table of people, such as the recipients of a subsidy. The "register" is a village's
+publications.csv, whose column 项目 names the item.
 """
 
 from __future__ import annotations

@@ -21,6 +21,7 @@ from generator.read.formats.decode_text import searchable_texts
 
 # A correction often names somebody whom it removes, so the versions that these commits replaced count too.
 _RECENT_COMMITS = 20
+# township/village/item/file
 _LISTS = "*/*/*/*.[cC][sS][vV]"
 
 
@@ -105,4 +106,5 @@ def _replaced_blobs(private: Path) -> Iterator[tuple[str, str]]:
     for line in (*uncommitted, *committed):
         if line.startswith(":"):
             modes_and_blobs, _tab, path = line.partition("\t")
+            # The fields are the old mode, the new mode, the old blob, the new blob and the status.
             yield path, modes_and_blobs.split()[2]

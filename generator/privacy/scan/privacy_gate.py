@@ -39,6 +39,7 @@ _SETUP_FOLDERS = ("site_config", "schemas")
 # In our own output no tag splits a number, so any identifier shows as a long run of digits or as full-width
 # digits. Files of other types always get the full scan.
 _GENERATED_SUFFIXES = (".html", ".csv", ".json", ".yaml", ".ics", ".xml")
+# Eleven digits, the length of a mobile number, after _DIGITS_TO_ZERO has turned each into "0" (byte 48).
 _RUN = b"0" * 11
 _DIGITS_TO_ZERO = bytes(48 if 48 <= code <= 57 else code for code in range(256))
 # A mobile number, or as many digits as the shortest old identity number, not inside a hash.
@@ -48,6 +49,7 @@ _LONG_RUN = re.compile(
 # Maps digits and their separators to one byte, so that candidates are found by length alone.
 _CANDIDATE_TABLE = bytes(48 if code in b"0123456789 -" else 126 for code in range(256))
 _CANDIDATE = re.compile(_RUN + b"0*")
+# A full-width digit in UTF-8.
 _WIDE_DIGIT = re.compile(rb"\xef\xbc[\x90-\x99]")
 # The number of bytes at the end of a page in which the offices are named. A number further up is still
 # found, by the slower search.
@@ -62,6 +64,7 @@ class PrivacyGate:
         use_models(config.settings.ocr_models)
         self._allowlist: Allowlist = load_allowances(config.root)
         self._day = day
+        # A "guest" is the public item of totals that is kept in the folder of a private list.
         guests = (config.catalogue.guest_of(item.name) for item in config.catalogue.private_items())
         self._totals = {guest.name: guest.schema for guest in guests if guest}
         self._contacts = {township.folder: township.contacts for township in townships}

@@ -1,4 +1,7 @@
-"""Rejects folders of private lists or receipts that are in public git or on unapproved hosts."""
+"""Rejects folders of private lists or receipts that are in public git or on unapproved hosts.
+
+Lists and receipts must stay deletable, but a public git history keeps every file that was ever committed.
+"""
 
 from __future__ import annotations
 

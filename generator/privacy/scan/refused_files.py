@@ -1,4 +1,7 @@
-"""Reports the files that may not enter the public repository: as errors if new, as warnings if stored."""
+"""Reports the files that may not enter the public repository: as errors if new, as warnings if stored.
+
+The rules are in ``admission``, which returns an ``Objection`` for each reason to refuse a file.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Scans every file below a folder for personal data, whether or not the folder is a county."""
+"""Scans every file below a folder for personal data, whether or not the folder is a county.
+
+A ``CountyContext`` holds the offices' public numbers and the folders that contain records.
+``CountyContext(offices, ("",))`` treats every file as a record.
+"""
 
 from __future__ import annotations
 
@@ -56,7 +60,7 @@ _DOWNLOAD_LIMITS = ReadingLimits(file_bytes=2_000_000_000, unpacked_bytes=2_000_
 class _Entry(NamedTuple):
     path: str
     display_path: str
-    problem: str = ""
+    problem: str = ""  # why the file cannot be scanned, such as TOO_LARGE or LINK
     content: bytes | None = None
 
 

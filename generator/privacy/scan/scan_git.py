@@ -121,6 +121,7 @@ def scan_range(
     and so is a built site, whose pages repeat the records and the program's own words.
     """
     old, separator, new = pushed.rpartition("..")
+    # Git reports a deleted branch with an id of zeros.
     if new and not new.strip("0"):
         return
     tip = resolve_commit(root, new or "HEAD")
@@ -162,6 +163,8 @@ def _listed_names_in_messages(additions: _Additions, tip: str) -> Iterator[Leak]
     for change in additions.changes:
         if change.path.endswith(COMMITMENT_SUFFIX):
             parts = change.path.removesuffix(COMMITMENT_SUFFIX).split("/")
+            # A changed commitment (the public fingerprint of a private list) names its list:
+            # township/village/item/stem.
             changed.setdefault(change.commit, set()).add("/".join(parts[-4:]))
     # One search for all messages together clears nearly every push, and a long history too.
     everything = [message.text for message in additions.messages]
@@ -226,6 +229,7 @@ def _scan_additions(additions: _Additions, commit: str, tally: Tally) -> Iterato
     yield from _refused_files(additions.root, additions.changes, commit, additions.is_coming)
     if len(additions.changes) <= _FEW_FILES:
         trial = Tally()
+        # The strictest context: no number is an office's, and every file is a record.
         if not list(scan(CountyContext(frozenset(), ("",)), trial)):
             tally.files += trial.files
             tally.unseen += trial.unseen

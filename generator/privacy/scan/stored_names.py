@@ -1,4 +1,8 @@
-"""Distinguishes newly added personal text, which is refused, from stored text, which is masked."""
+"""Distinguishes newly added personal text, which is refused, from stored text, which is masked.
+
+Text is "stored" if the file that is being replaced has it already. Refusing it would not take it out of
+git's history, and would block every correction of that file.
+"""
 
 from __future__ import annotations
 

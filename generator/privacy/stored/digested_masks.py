@@ -2,6 +2,9 @@
 
 Those masks hide a Chinese name in a row that has a Chinese keyword. In place of any other mask, the stored
 text is digested, so that masking more in a published record does not log a correction.
+
+A "digest" is the hash of a record by which the log notices a change. ``stored`` is a record as its file has
+it, and ``masked`` is the same record with personal text hidden.
 """
 
 from __future__ import annotations

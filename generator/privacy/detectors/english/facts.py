@@ -1,4 +1,8 @@
-"""Decides which of the people named in an English text its sensitive keywords are about."""
+"""Decides which of the people named in an English text its sensitive keywords are about.
+
+In "Mary Lee has cancer" the keyword is about her, but in "Mary Lee visited cancer patients" it is not.
+``listed("links")`` and the like are sections of ``words.txt``.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,7 @@
-"""Finds the English words for an illness, for poverty relief and for being a child."""
+"""Finds the English words for an illness, for poverty relief and for being a child.
+
+``listed("groups")`` and the like are sections of ``words.txt``.
+"""
 
 from __future__ import annotations
 
@@ -10,7 +13,9 @@ from typing import NamedTuple
 from generator.privacy.detectors.english.words import Word, distinct_words, is_listed, listed
 from generator.privacy.leaks import NAMED_KINDS
 
+# The section of phrases that contain a keyword but are not sensitive. The longest matching phrase wins.
 _HARMLESS = "harmless"
+# In a listed phrase, this stands for any age below 18.
 _AGE = "<age>"
 _ADULT = 18
 # A noun this many words after a keyword may still be the noun that the keyword describes.

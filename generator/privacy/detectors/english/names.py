@@ -1,4 +1,8 @@
-"""Finds people's names in English text, and distinguishes them from places, firms and words in title case."""
+"""Finds people's names in English text, and distinguishes them from places, firms and words in title case.
+
+``listed("given names")`` and the like are sections of ``words.txt``. ``usage_of`` says whether the
+dictionary knows a word as an ordinary word, a surname or a given name.
+"""
 
 from __future__ import annotations
 
@@ -11,6 +15,7 @@ from generator.privacy.detectors.english.keywords import Keyword
 from generator.privacy.detectors.english.words import Word, is_listed, listed
 from generator.read.formats.cells.english_dictionary import Usage, usage_of
 
+# One or two syllables of pinyin, each an optional initial and a final.
 _PINYIN = lazy_regex(
     "(?:(?:[zcs]h|[bpmfdtnlgkhjqxrzcsyw])?"
     "(?:iang|iong|uang|ang|eng|ing|ong|iao|ian|uai|uan|ai|ei|ao|ou|an|en|er|ia|ie|iu|in|ua|uo|ui|un|ue|[aoeiu]))"

@@ -1,4 +1,8 @@
-"""Adds the program's own schemas to those from which the guards learn which items list people."""
+"""Adds the program's own schemas to those from which the guards learn which items list people.
+
+``setup`` maps the paths of a county's settings and schemas to their bytes. The "lock" is the file that
+says, among other things, whether the county uses the built-in schemas.
+"""
 
 from __future__ import annotations
 

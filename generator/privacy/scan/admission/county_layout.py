@@ -114,6 +114,7 @@ class CountyLayout:
             if b"also_holds" not in content or (host != item and item.encode() not in content):
                 continue
             schema = self._private_schema(host)
+            # The "host" is the private item, and its "guest" is the item of totals in the same folder.
             guest = schema.disclosure("also_holds") if schema else ""
             if item in (host, guest) and guest in self._schemas and not self.is_private(guest):
                 return self._schemas[guest][-1].table
@@ -128,6 +129,7 @@ class CountyLayout:
     def _use_in_content(self, path: str) -> tuple[Use, str]:
         """Return the use and the item of a file, given its lower-case path below the content folder."""
         *folders, name = path.split("/")
+        # A village's files are in township/village/, and the county's own are in _county/.
         village_depth = 1 if folders[:1] == [_COUNTY_FOLDER] else 2
         item = next((folder for folder in reversed(folders[1:]) if folder in self._schemas), "")
         suffix = format_of(name)

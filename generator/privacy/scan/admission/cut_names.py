@@ -1,4 +1,8 @@
-"""Finds the names in a record's accounts, as in 内部往来-张某某 or "Deposit - John Smith"."""
+"""Finds the names in a record's accounts, as in 内部往来-张某某 or "Deposit - John Smith".
+
+The Chinese example means "internal accounts - Zhang So-and-so". The reader of ledgers cuts such a name off
+before a page shows the account, but the file in git would still have it.
+"""
 
 from __future__ import annotations
 
@@ -11,7 +15,7 @@ from generator.privacy.scan.admission.file_lines import FileLine
 from generator.privacy.scan.admission.people_columns import PeopleColumn
 from generator.privacy.scan.admission.schema_file import SchemaFile
 
-_ACCOUNT = "科目"
+_ACCOUNT = "科目"  # "account"
 _BETWEEN_LEVELS = lazy_regex(r" - |[:/(]")
 
 

@@ -20,6 +20,7 @@ from generator.read.formats.decode_text import searchable_texts
 from generator.read.formats.text_piece import Extracted, Piece, PieceRow, lines_of
 from generator.read.formats.yaml_table import YamlTable
 
+# What may precede the text of a line: bullets, Markdown's marks, and a number such as "1." or "(2)".
 _LIST_MARK = lazy_regex(r"^[\s#>*+•·-]*(?:[(（]?\d{1,4}[.)）、](?!\d)\s*)?")
 # Punctuation, and spaces that do not join two words in Latin letters. A comma in a figure is not a separator.
 _BETWEEN_CELLS = lazy_regex(

@@ -1,4 +1,7 @@
-"""Finds persons in what is headed as a table of totals."""
+"""Finds persons in what is headed as a table of totals.
+
+A table of totals is the public summary of a private list. It counts people, and must not name any.
+"""
 
 from __future__ import annotations
 

@@ -2,6 +2,9 @@
 
 A heading or title can only excuse names, by saying that they are officers'. The names in a text that has no
 table count as one column without a heading.
+
+To "excuse" names is to accept them as public. A title or heading "announces" people if it says that private
+persons follow, as 姓名 (name) does.
 """
 
 from __future__ import annotations
@@ -32,6 +35,7 @@ _PAYMENT_HEADING = lazy_regex(r"补[助贴]|津贴|\b(?:income|expense|paid|paym
 _PLACE_HEADING = lazy_regex(
     "地[点名块]|位置|片区|区域|自然村|村[庄名]|\\b(?:place|location|site|area|hamlet|village|township)s?\\b"
 )
+# The last characters of typical place names, such as 村 (village), 镇 (town) and 桥 (bridge).
 _PLACE_ENDINGS = frozenset("村镇乡组队社湾坝沟坪岭坡庄屯寨洼路街巷桥岗塘冲堡营嘴垭口河溪场渠库")
 
 

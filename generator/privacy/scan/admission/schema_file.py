@@ -1,4 +1,7 @@
-"""What the guards need to know of an item's schema, which may be invalid."""
+"""What the guards need to know of an item's schema, which may be invalid.
+
+The schema is read as plain YAML in which every value is a text, so a flag is compared with "true".
+"""
 
 from __future__ import annotations
 

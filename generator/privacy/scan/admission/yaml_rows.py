@@ -1,4 +1,7 @@
-"""Gives the guards against lists of people the CSV text of a YAML file, even of one that has errors."""
+"""Gives the guards against lists of people the CSV text of a YAML file, even of one that has errors.
+
+The "guards" are the checks that keep such lists out of the public repository; see ``admit_file``.
+"""
 
 from __future__ import annotations
 
