@@ -126,7 +126,7 @@ class BlockDraft:
                 if (
                     self.vocabulary.is_confirmed("", placed.text)
                     and not is_known
-                    and self.heading(label) == HIDDEN
+                    and self.heading(label) == translate_message(HIDDEN)
                 ):
                     answered[label.column] = placed
         self.labels = [answered.get(label.column, label) for label in self.labels]
@@ -186,7 +186,7 @@ class BlockDraft:
     def heading(self, label: HeadingLabel) -> str:
         """Return a heading for use in a message, or a placeholder if it may be personal data."""
         reporter = self.reporter._replace(hides_all=False) if self._is_no_name(label) else self.reporter
-        if reporter.heading(label.text, self.vocabulary.schema) == HIDDEN:
+        if reporter.heading(label.text, self.vocabulary.schema) == translate_message(HIDDEN):
             return translate_message(HIDDEN)
         return quoted_heading(label.written)
 
@@ -221,7 +221,7 @@ class BlockDraft:
         """Report a finding at a column's heading; ``facts`` are the message's arguments."""
         heading = self.heading(self.twins.get(label.column, label))
         row = self.table.heading.row + label.down
-        name = typed(_by_position(label).text if heading == HIDDEN else heading)
+        name = typed(_by_position(label).text if heading == translate_message(HIDDEN) else heading)
         self.report(code, row, label.column, under=under, **{"heading": heading, "typed": name, **facts})
 
     def say_left(self, label: HeadingLabel) -> None:
