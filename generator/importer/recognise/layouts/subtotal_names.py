@@ -15,7 +15,8 @@ from generator.importer.recognise.meanings.debt_sides import side_of_debt
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.row_words import without_sum_words
 from generator.read.grids.cell_findings import CellFinding, answer_address
-from generator.read.grids.columns.section_labels import SIDES, VILLAGE, named_by
+from generator.read.grids.columns.debt_columns import DEBT_CATEGORIES
+from generator.read.grids.columns.section_values import VILLAGE, named_by
 from generator.read.grids.heading.split_tables import whole_row_text
 from generator.read.grids.row_data.row_records import Subtotal
 from generator.read.grids.rows.group_names import is_place_name
@@ -53,7 +54,8 @@ class _SubtotalLabels:
             if name is None:
                 self._reading.rows.findings += self._report_unread(total, indexes, words)
             elif (
-                not any(self._has_explicit_value(index, name) for index in indexes) or value in SIDES.values()
+                not any(self._has_explicit_value(index, name) for index in indexes)
+                or value in DEBT_CATEGORIES.values()
             ):
                 self._assign(total, indexes, name, value)
                 ends.append((total, indexes[-1], name))
@@ -136,7 +138,7 @@ class _SubtotalLabels:
             return first == other or any(
                 village.name == first for village in directory.villages_called(other)
             )
-        if {first, other} & set(SIDES.values()):
+        if {first, other} & set(DEBT_CATEGORIES.values()):
             return side_of_debt(first) == side_of_debt(other)
         return first.removeprefix("第") == other.removeprefix("第")
 

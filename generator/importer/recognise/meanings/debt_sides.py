@@ -12,7 +12,7 @@ from generator.core.language import _
 from generator.core.values.item import Field
 from generator.importer.recognise.item_reading import ItemReading
 from generator.read.grids.cell_findings import CellFinding
-from generator.read.grids.columns.section_labels import SIDES
+from generator.read.grids.columns.debt_columns import DEBT_CATEGORIES
 from generator.read.grids.row_data.row_records import Record
 
 # Two kinds (loan, other claim) and three columns (other party, kind, tenant) of the schemas.
@@ -92,7 +92,7 @@ def side_of_debt(kind: str) -> str:
 
 def kind_by_side(column: Field, titles: Sequence[str]) -> str:
     """Return the general kind of claim or debt where the titles name only one side: 债务明细表."""
-    named = [SIDES[side] for side in _sides_named(titles)]
+    named = [DEBT_CATEGORIES[side] for side in _sides_named(titles)]
     return named[0] if len(named) == 1 and named[0] in column.constraints.get("enum", ()) else ""
 
 

@@ -27,10 +27,11 @@ from generator.read.grids.columns.column_contents import (
     is_foot_row,
 )
 from generator.read.grids.columns.column_plan import BlockDraft, ColumnPlan
+from generator.read.grids.columns.debt_columns import join_debt_columns
 from generator.read.grids.columns.own_references import take_references
 from generator.read.grids.columns.payment_rates import separate_counts, settle_rate
 from generator.read.grids.columns.payment_units import state_unit
-from generator.read.grids.columns.section_labels import join_sides, read_sections
+from generator.read.grids.columns.section_labels import read_sections
 from generator.read.grids.columns.sheet_currency import take_currencies
 from generator.read.grids.columns.side_by_side import blocks_of
 from generator.read.grids.columns.single_amount import place_amount
@@ -137,7 +138,7 @@ def _plan_block(draft: BlockDraft, adviser: Adviser) -> TableBlock:
     if sides is not None:
         draft.supplied |= {column.name for column in vocabulary.sides.values()}
     _ignore_serial_and_empty(draft)
-    join_sides(draft)
+    join_debt_columns(draft)
     separate_counts(draft)
     converted = adviser.choose(draft)
     settle_rate(draft)

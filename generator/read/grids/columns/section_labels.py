@@ -1,7 +1,21 @@
-"""Copies the value in a section heading, such as an account or a village, to the rows below it.
+"""Copies the value in a section heading, such as a category or a village, to the rows below it.
 
-``draft`` is the column mapping in progress. An outline is a section's numeral, such as 一、 or (一) for 1. In
-this module the two sides are receivables (债权) and payables (债务).
+In this sheet, both households get the category 低保 (basic allowance):
+
+    一、低保      500
+    张三          200
+    李四          300
+
+A row is a section heading if all of these are true:
+
+1. It has one text, which may have a numeral before it and amounts after it.
+2. The text names a value of a field, or a village (see ``section_values``).
+3. There are data rows below it.
+4. If it has amounts but no numeral, the amounts are the sums of those rows, and the row cannot be the total
+   of the rows above it.
+
+A row with a numeral whose text names nothing gives no value, but ends the previous section of its level.
+Throughout, ``draft`` is the column mapping in progress.
 """
 
 from __future__ import annotations
@@ -10,131 +24,65 @@ from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
-from generator.core.values.item import TableSchema
-from generator.read.formats.cells.book_names import name_in_titles, own_name
-from generator.read.formats.cells.grid import BLANK, Grid, column_name, text_cell
-from generator.read.formats.cells.normalise_label import listed_word, normalise_label, without_brackets
-from generator.read.grids.answers import Answers
-from generator.read.grids.columns.column_contents import figure_in, take_turns
+from generator.read.formats.cells.grid import BLANK, Grid, text_cell
+from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
+from generator.read.grids.columns.column_contents import figure_in
 from generator.read.grids.columns.column_plan import BlockDraft, ColumnPlan
+from generator.read.grids.columns.section_values import VILLAGE, named_by
 from generator.read.grids.columns.vouchers.money_accounts import MONEY_ACCOUNT
 from generator.read.grids.heading.row_kinds import total_word
 
-_OUTLINE = lazy_regex(r"[一二三四五六七八九十]{1,2}(?:[、.,]|$)|\([一二三四五六七八九十]{1,2}\)、?")
-_AFFIXES = lazy_regex(
-    r"^[0-9]{1,2}[、.]|^(?:农村|城市|城镇)|(?:类|部分|情况|明细|日记账|账户?|对象|人员|名单|户|资产|[小合]计)*:?$"
-)
-# A label that says only "receivables" or "payables" maps to "other receivables" or "other payables".
-SIDES = {"债权": "其他债权", "债务": "其他债务"}
-_WHO_OWES = lazy_regex(
-    "(?:期末)?(?:(债权|应收|(?:别人|他人|外面)?欠(?:本?村里?|集体))|债务|应付|(?:本?村里?|集体)欠(?:别人|他人|外面)?)"
-    "(?:账?款|的|情况|明细)?(?:期末)?(?:[金余]额)?"
-)
-VILLAGE = ""
+# A section's numeral: 一、 at the first level, or (一) at the second.
+_NUMERAL = lazy_regex(r"[一二三四五六七八九十]{1,2}(?:[、.,]|$)|\([一二三四五六七八九十]{1,2}\)、?")
+_NO_NUMERAL = 0
+_FIRST_LEVEL = 1
+_SECOND_LEVEL = 2
+# A row of a ledger with more filled cells than this is an entry.
+_MOST_CELLS_IN_LEDGER_HEADING = 2
 
 
-class _SectionLabel(NamedTuple):
-    """A possible section heading, which sets the field ``name`` (or VILLAGE) to ``value`` for its rows.
-
-    ``figures`` are the sums in the heading's own row, by column.
-    """
+class _Candidate(NamedTuple):
+    """A row that looks like a section heading, before it is compared with the rows around it."""
 
     row: int
-    outline: str
-    name: str | None
+    # The level of the row's numeral, or ``_NO_NUMERAL``.
+    level: int
+    # The field that the heading sets to ``value``. It is VILLAGE for a village, and None if it sets nothing.
+    field_name: str | None
     value: str
+    # The amounts in the heading's own row, by column.
     figures: Mapping[int, Decimal]
 
 
 def read_sections(draft: BlockDraft) -> frozenset[int]:
     """Record the values that section headings give their rows. Return the heading rows without amounts."""
-    rows = [*draft.table.title_rows[-1:], *draft.table.rows]
-    labels = {row: label for row in rows if (label := _label_in(draft, row))}
-    if not any(label.name is not None and label.row in draft.table.rows for label in labels.values()):
+    candidates = _candidates(draft)
+    in_table = [candidate for candidate in candidates.values() if candidate.row in draft.table.rows]
+    if all(candidate.field_name is None for candidate in in_table):
         return frozenset()
-    captions = set()
+    rows_without_amounts = set()
     has_leading_totals = False
-    for label in labels.values():
-        below = _rows_below(draft, label, labels)
-        # Do not mistake a total below its rows for the next section's heading. If two sections have equal
-        # sums, arithmetic cannot tell the difference.
-        is_trailing_total = (
-            bool(label.figures)
-            and not (label.outline or has_leading_totals)
-            and label.row > _first_entry(draft)
-        )
-        if label.name is None or is_trailing_total or not _is_section_heading(draft, label, below):
+    for candidate in candidates.values():
+        if candidate.field_name is None:
             continue
-        has_leading_totals |= bool(label.figures)
-        for row in below:
-            if label.name == VILLAGE:
-                draft.plan.villages[row] = label.value
+        if not has_leading_totals and _may_be_trailing_total(draft, candidate):
+            continue
+        section_rows = _section_rows(draft, candidate, candidates)
+        if not _is_heading_of(draft, candidate, section_rows):
+            continue
+        for row in section_rows:
+            if candidate.field_name == VILLAGE:
+                draft.plan.villages[row] = candidate.value
             else:
-                draft.plan.label_values.setdefault((row, draft.first), {})[label.name] = label.value
-        if not label.figures and label.row in draft.table.rows:
-            captions.add(label.row)
-            _join_outline(draft, label.row)
-    return frozenset(captions)
-
-
-def join_sides(draft: BlockDraft) -> None:
-    """Read separate columns of receivables and payables as one amount column.
-
-    The column that a row fills gives the row's category. So does the word "receivables" or "payables" above
-    the headings of one of two side-by-side tables.
-    """
-    kind = draft.vocabulary.schema.name_of("category")
-    amount_field = draft.vocabulary.schema.name_of("closing")
-    if kind is None or amount_field is None:
-        return
-    _take_category_from_above(draft, kind)
-    headed = [label for label in draft.unplaced if _side_of(label.text)]
-    if len(headed) + len(draft.labels_of(amount_field)) == 2:
-        for label in headed:
-            draft.take(label, draft.vocabulary.schema.field_named(amount_field))
-    _merge_amount_columns(draft, kind=kind, amount_field=amount_field)
-
-
-def _take_category_from_above(draft: BlockDraft, kind: str) -> None:
-    """Set the category of all rows if the text above the headings names either receivables or payables."""
-    uppers = (*(label.upper for label in draft.labels), *map(normalise_label, draft.above[:1]))
-    above = {word for text in uppers if (word := _side_of(text))}
-    if len(above) != 1:
-        return
-    for row in draft.cells.entries:
-        draft.plan.label_values.setdefault((row, draft.first), {})[kind] = min(above)
-
-
-def _merge_amount_columns(draft: BlockDraft, *, kind: str, amount_field: str) -> None:
-    """Merge the columns of receivables and payables into the first, if no data row fills both."""
-    labels = draft.labels_of(amount_field)
-    sides = [_side_of(label.upper) or _side_of(label.lower) for label in labels]
-    mapped = [column for column in draft.columns if column.field.name == amount_field]
-    if len(labels) != 2 or sorted(sides) != sorted(SIDES.values()):
-        return
-    if not take_turns(draft.grid, draft.cells.entries, mapped) or mapped[0].factor != mapped[1].factor:
-        return
-    first, second = labels
-    for row in draft.table.rows:
-        left, other = (draft.grid.rows[row][label.column] for label in labels)
-        figures = [figure for cell in (left, other) if (figure := figure_in(cell)) is not None]
-        if len(figures) == 2:
-            draft.plan.cells[row, first.column] = text_cell(f"{sum(figures):f}")
-        elif left.is_blank and not other.is_blank:
-            draft.plan.cells[row, first.column] = other
-        if row in draft.cells.entries and left.is_blank != other.is_blank:
-            draft.plan.label_values.setdefault((row, draft.first), {})[kind] = sides[left.is_blank]
-    draft.leave(
-        second, _("Read as one column with column {letters}").format(letters=column_name(first.column))
-    )
-
-
-def _side_of(text: str) -> str:
-    """Return the catch-all category for a heading that means receivables or payables, else ""."""
-    match = _WHO_OWES.fullmatch(without_brackets(text)[0])
-    return "" if match is None else SIDES["债权" if match[1] else "债务"]
+                row_values = draft.plan.label_values.setdefault((row, draft.first), {})
+                row_values[candidate.field_name] = candidate.value
+        if candidate.figures:
+            has_leading_totals = True
+        elif candidate.row in draft.table.rows:
+            rows_without_amounts.add(candidate.row)
+            _blank_numeral_cell(draft, candidate.row)
+    return frozenset(rows_without_amounts)
 
 
 def with_label_values(grid: Grid, plan: ColumnPlan) -> Grid:
@@ -152,108 +100,121 @@ def with_label_values(grid: Grid, plan: ColumnPlan) -> Grid:
     return grid.with_cells(cells)
 
 
-def _label_in(draft: BlockDraft, row: int) -> _SectionLabel | None:
+def _candidates(draft: BlockDraft) -> dict[int, _Candidate]:
+    """Return the possible headings by row. The first heading may be just above the column headings."""
+    candidates = {}
+    for row in (*draft.table.title_rows[-1:], *draft.table.rows):
+        candidate = _candidate_in(draft, row)
+        if candidate is not None:
+            candidates[row] = candidate
+    return candidates
+
+
+def _candidate_in(draft: BlockDraft, row: int) -> _Candidate | None:
+    """Return the row as a possible heading, or None if its cells rule that out."""
     cells = draft.grid.rows[row]
-    filled = [index for index in range(draft.first, draft.last + 1) if not cells[index].is_blank]
-    if not filled or (draft.vocabulary.sides and len(filled) > 2) or cells[filled[0]].number is not None:
+    filled = _filled_columns(draft, row)
+    # Only a ledger has columns of income and expense, which the vocabulary calls its sides.
+    is_ledger = bool(draft.vocabulary.sides)
+    if not filled or cells[filled[0]].number is not None:
+        return None
+    if is_ledger and len(filled) > _MOST_CELLS_IN_LEDGER_HEADING:
         return None
     figures = {index: figure for index in filled if (figure := figure_in(cells[index])) is not None}
-    texts = [normalise_label(cells[index].text) for index in filled if index not in figures]
     if filled[0] in figures:
         return None
-    match = _OUTLINE.match(texts[0])
-    outline = match[0] if match else ""
+    texts = [normalise_label(cells[index].text) for index in filled if index not in figures]
+    match = _NUMERAL.match(texts[0])
+    numeral = match[0] if match else ""
     # A section heading is one text, but its numeral may have a cell of its own.
-    if len(texts) > 1 + (texts[0] == outline):
+    most_texts = 2 if texts[0] == numeral else 1
+    if len(texts) > most_texts:
         return None
-    words = without_brackets("".join(texts).removeprefix(outline))[0]
-    name, value = named_by(
-        words, draft.vocabulary.schema, draft.answers, is_ledger=bool(draft.vocabulary.sides)
-    )
-    if name is None and draft.vocabulary.sides and not figures and row in draft.table.rows:
+    words = without_brackets("".join(texts).removeprefix(numeral))[0]
+    field_name, value = named_by(words, draft.vocabulary.schema, draft.answers, is_ledger=is_ledger)
+    is_text_only = not numeral and not figures
+    if field_name is None and is_ledger and is_text_only and row in draft.table.rows:
         caption = cells[filled[-1]].text.strip()
-        if not outline and MONEY_ACCOUNT.is_all_of(caption):
-            name = draft.vocabulary.schema.name_of("account")
+        if MONEY_ACCOUNT.is_all_of(caption):
+            field_name = draft.vocabulary.schema.name_of("account")
             value = caption
-    if name == VILLAGE and figures and not draft.is_of_payments:
+    if field_name == VILLAGE and figures and not draft.is_of_payments:
         # Outside lists of payments, a village's name beside an amount may be the counterparty of a data row.
         return None
-    if name is None and not outline:
+    if field_name is None and not numeral:
         return None
-    # A label such as 低保小计 (basic allowance subtotal) is an ordinary total, not a section heading.
-    if total_word([text_cell(words)]) and not outline and not figures:
+    # A text such as 低保小计 (basic allowance subtotal) is an ordinary total, not a section heading.
+    if is_text_only and total_word([text_cell(words)]):
         return None
-    rank = ""
-    if outline:
-        rank = "(一)" if outline.startswith("(") else "一"
-    return _SectionLabel(row, rank, name, value, figures)
+    return _Candidate(row, _level_of(numeral), field_name, value, figures)
 
 
-def named_by(words: str, schema: TableSchema, answers: Answers, *, is_ledger: bool) -> tuple[str | None, str]:
-    """Return the field (or VILLAGE) and the value that a section heading names, or (None, "") if unclear."""
-    named = []
-    for column in schema.fields:
-        allowed = column.constraints.get("enum", ())
-        if column.role not in (("account", "entity") if is_ledger else ("category", "entity")):
-            continue
-        for text in (words, _AFFIXES.sub("", words)):
-            word = text if text in allowed else answers.spellings.get((column.name, text))
-            if not word and column.role == "account":
-                word = listed_word(text, column)
-            is_book = column.names_books and (word or column.role == "account")
-            if is_book and own_name(text, column) and name_in_titles(column.role, [text]) == text:
-                named.append((column.name, text))
-                break
-            if (word := word or SIDES.get(text, "")) in allowed:
-                named.append((column.name, word))
-                break
-    if len(named) == 1:
-        return named[0]
-    directory = answers.directory
-    text = _AFFIXES.sub("", words)
-    if directory is None or is_ledger or not text.endswith(("村", "社区")):
-        return None, ""
-    is_village = directory.villages_called(text) or directory.is_like_village(text)
-    return (VILLAGE, text) if is_village else (None, "")
+def _level_of(numeral: str) -> int:
+    if not numeral:
+        return _NO_NUMERAL
+    return _SECOND_LEVEL if numeral.startswith("(") else _FIRST_LEVEL
 
 
-def _rows_below(draft: BlockDraft, label: _SectionLabel, labels: Mapping[int, _SectionLabel]) -> list[int]:
-    """Return a section's data rows, down to the next heading for the same field or of the same level."""
-    below = []
+def _may_be_trailing_total(draft: BlockDraft, candidate: _Candidate) -> bool:
+    """Return whether the row may be the total of the rows above it, instead of the next section's heading.
+
+    If two sections have equal sums, arithmetic cannot tell the difference.
+    """
+    if not candidate.figures or candidate.level != _NO_NUMERAL:
+        return False
+    first_data_row = min(draft.cells.entries, default=0)
+    return candidate.row > first_data_row
+
+
+def _section_rows(draft: BlockDraft, heading: _Candidate, candidates: Mapping[int, _Candidate]) -> list[int]:
+    """Return the data rows from ``heading`` down to the end of its section."""
+    section_rows = []
     for row in draft.table.rows:
-        if row <= label.row:
+        if row <= heading.row:
             continue
-        if (other := labels.get(row)) is not None:
-            may_be_heading = not other.figures or label.figures or other.outline
-            is_same = other.name == label.name and may_be_heading
-            if is_same or (other.outline and other.outline == label.outline):
+        later = candidates.get(row)
+        if later is not None:
+            if _ends_section(heading, later):
                 break
-            if not other.figures:
+            if not later.figures:
                 continue
         cells = draft.grid.rows[row][draft.first : draft.last + 1]
         has_several = sum(not cell.is_blank for cell in cells) > 1
         if has_several and not total_word(cells) and any(figure_in(cell) is not None for cell in cells):
-            below.append(row)
-    return below
+            section_rows.append(row)
+    return section_rows
 
 
-def _first_entry(draft: BlockDraft) -> int:
-    return min(draft.cells.entries, default=0)
+def _ends_section(heading: _Candidate, later: _Candidate) -> bool:
+    """Return whether ``later`` starts the next section: it has the same level, or sets the same field."""
+    is_numbered = later.level != _NO_NUMERAL
+    if is_numbered and later.level == heading.level:
+        return True
+    # Below a heading without amounts, an unnumbered row with amounts is a data row or a total.
+    if later.figures and not heading.figures and not is_numbered:
+        return False
+    return later.field_name == heading.field_name
 
 
-def _is_section_heading(draft: BlockDraft, label: _SectionLabel, below: Sequence[int]) -> bool:
-    """Return whether a label heads the rows ``below``. An unnumbered label's amounts must be their sums."""
-    if not below or not label.figures or label.outline:
-        return bool(below)
-    for index, stated in label.figures.items():
-        total = sum(figure_in(draft.grid.rows[row][index]) or 0 for row in below)
+def _is_heading_of(draft: BlockDraft, candidate: _Candidate, section_rows: Sequence[int]) -> bool:
+    """Return whether the candidate heads ``section_rows``. If unnumbered, its amounts must be their sums."""
+    if not section_rows:
+        return False
+    if candidate.level != _NO_NUMERAL:
+        return True
+    for index, stated in candidate.figures.items():
+        total = sum(figure_in(draft.grid.rows[row][index]) or 0 for row in section_rows)
         if total != stated:
             return False
     return True
 
 
-def _join_outline(draft: BlockDraft, row: int) -> None:
+def _blank_numeral_cell(draft: BlockDraft, row: int) -> None:
     """Blank the numeral cell of a section heading, because a row with two cells would be read as data."""
+    for index in _filled_columns(draft, row)[:-1]:
+        draft.plan.cells[row, index] = BLANK
+
+
+def _filled_columns(draft: BlockDraft, row: int) -> list[int]:
     cells = draft.grid.rows[row]
-    filled = [index for index in range(draft.first, draft.last + 1) if not cells[index].is_blank]
-    draft.plan.cells |= {(row, index): BLANK for index in filled[:-1]}
+    return [index for index in range(draft.first, draft.last + 1) if not cells[index].is_blank]
