@@ -13,8 +13,8 @@ from generator.publish.builder.portal.portal_context import PortalContext
 from generator.publish.serving_rules import languages_below
 from generator.render.feeds.sitemaps import SITEMAP, portal_sitemap, sitemap_index
 from generator.render.moved_pages import is_moved_page
+from generator.render.portal.help_pages import OFFLINE
 from generator.render.portal.lost_pages import TRANSLATED_404
-from generator.render.portal.portal_site import OFFLINE
 
 _INDEX = page_path("")
 
