@@ -17,10 +17,10 @@ from generator.core.git.run_git import git_lines, git_output, run_git
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.file_lock import file_lock
 from generator.core.values.publication_log import NAME as LOG
-from generator.core.values.publication_log import PURGES
+from generator.core.values.publication_log import PURGES, logged_erasures
 from generator.core.values.receipt import SHA256
 from generator.publish.mirrors.known_mirrors import NOTE as MIRRORS
-from generator.read.registers.receipt_store import ERASED, logged_erasures
+from generator.read.registers.receipt_store import ERASED
 
 # The names of the files and folders in a backup.
 BUNDLE = "county.bundle"

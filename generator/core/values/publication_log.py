@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import hashlib
 import json
+import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, timedelta, timezone
@@ -44,6 +45,11 @@ class LogKind(StrEnum):
 
 # No release from before such a line may be kept or served again.
 ERASURES = (LogKind.PURGE, LogKind.LISTS_PURGE, LogKind.RECEIPT_ERASURE)
+# The start of a receipt's erasure, with the key order and spacing of ``LogEntry.line``. Matching this is much
+# faster than parsing every entry, and a publication's entry can be megabytes long.
+_ERASURE_ENTRY = re.compile(
+    rf'{{"number":\d+,"before":"\w+","kind":"{LogKind.RECEIPT_ERASURE}",.*?,"record":"([0-9a-f]{{64}})"'.encode()
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,6 +105,11 @@ class LogEntry:
     def digest(self) -> str:
         """Return the SHA-256 of the line: the head of the log when it is the last."""
         return hashlib.sha256(self.line()).hexdigest()
+
+
+def logged_erasures(lines: Iterable[bytes]) -> frozenset[str]:
+    """Return the hashes of the receipts whose erasure is recorded in these publication log entries."""
+    return frozenset(match[1].decode() for match in map(_ERASURE_ENTRY.match, lines) if match)
 
 
 class LogError(NamedTuple):

@@ -17,6 +17,10 @@ _DIGEST_PREFIX = " sha256:"
 # A caption may contain "; ", so that mark separates two receipts only after a digest.
 _SEPARATOR = re.compile("；|(?<=[0-9a-f]{64}); ")
 _CAPTION = re.compile(r"[^\s；=+@](?:[^；\t\r\n]{0,38}[^\s；])?")
+_JPEG_SIGNATURE = b"\xff\xd8\xff"
+# The markers of the JPEG segments that state the picture's size: baseline, extended and progressive.
+_FRAME_MARKERS = frozenset({0xC0, 0xC1, 0xC2})
+_MARKERS_WITHOUT_LENGTH = frozenset({0x01, *range(0xD0, 0xDA)})
 
 
 class Receipt(NamedTuple):
@@ -99,3 +103,28 @@ def digests_in(content: bytes) -> list[str]:
     """Return the SHA-256 of each receipt that a file names, whatever its encoding and however broken."""
     # Without its null bytes, UTF-16 spells these characters as the other encodings do.
     return [digest.decode() for digest in re.findall(rb"sha256:([0-9a-f]{64})", content.replace(b"\0", b""))]
+
+
+def picture_size(content: bytes) -> tuple[int, int]:
+    """Return the width and the height of a JPEG in pixels, (0, 0) for anything else.
+
+    A JPEG is a series of segments. Each starts with 0xFF and a marker byte, and most continue with their
+    length in two bytes. A frame segment then has one byte of precision, two of height and two of width.
+    """
+    if not content.startswith(_JPEG_SIGNATURE):
+        return 0, 0
+    position = 0
+    while position + 9 < len(content) and content[position] == 0xFF:
+        marker = content[position + 1]
+        if marker in _FRAME_MARKERS:
+            height = int.from_bytes(content[position + 5 : position + 7], "big")
+            width = int.from_bytes(content[position + 7 : position + 9], "big")
+            return width, height
+        if marker == 0xFF:
+            # Any number of 0xFF fill bytes may come before a marker.
+            position += 1
+        elif marker in _MARKERS_WITHOUT_LENGTH:
+            position += 2
+        else:
+            position += 2 + int.from_bytes(content[position + 2 : position + 4], "big")
+    return 0, 0

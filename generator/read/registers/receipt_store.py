@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 import os
-import re
 from collections.abc import Container, Iterable, Iterator
 from contextlib import suppress
 from functools import lru_cache, partial
@@ -14,22 +13,17 @@ from typing import Protocol
 from generator.core.config.settings import Settings
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.publication_log import NAME as LOG
-from generator.core.values.publication_log import LogKind
-from generator.core.values.receipt import KINDS, SHA256, Stored, stored_name
+from generator.core.values.publication_log import logged_erasures
+from generator.core.values.receipt import KINDS, SHA256, Stored, picture_size, stored_name
 
 # The file that lists erased receipts, which no store may keep. Each line has a hash and then the reason.
 ERASED = "site_config/erased_receipts.txt"
-_ERASURE_ENTRY = re.compile(
-    rf'{{"number":\d+,"before":"\w+","kind":"{LogKind.RECEIPT_ERASURE}",.*?,"record":"([0-9a-f]{{64}})"'.encode()
-)
 # Read the publication log in pieces of at most this size. A log entry can be megabytes long, but the entry
 # for an erasure is short.
 _MAX_LINE_BYTES = 1 << 16
-_JPEG = b"\xff\xd8\xff"
-_PDF = b"%PDF-"
-_FRAME_MARKERS = frozenset({0xC0, 0xC1, 0xC2})
-_MARKERS_WITHOUT_LENGTH = frozenset({0x01, *range(0xD0, 0xDA)})
-_STORED_AT = 1_000_000_000
+_PDF_SIGNATURE = b"%PDF-"
+# The modification time of every new file, in seconds since 1970. The value is arbitrary.
+_FIXED_MTIME = 1_000_000_000
 
 
 class ReceiptStore(Protocol):
@@ -51,16 +45,19 @@ class ReceiptStore(Protocol):
 class ReceiptFolder:
     """A receipt store in a local folder.
 
-    ``drawn`` is a second, read-only folder with the generated receipts of the demo. Receipts whose hashes are
-    in ``erased`` count as missing, even if their files still exist.
+    ``demo_folder`` is a second, read-only folder with the generated receipts of the demo. Receipts whose
+    hashes are in ``erased`` count as missing, even if their files still exist.
     """
 
-    def __init__(self, folder: Path, drawn: Path | None = None, erased: Container[str] = ()) -> None:
-        self._folder, self._erased = folder, erased
-        self._folders = (folder,) if drawn is None else (folder, drawn)
+    def __init__(self, folder: Path, demo_folder: Path | None = None, erased: Container[str] = ()) -> None:
+        self._folder = folder
+        self._erased = erased
+        self._folders = (folder,) if demo_folder is None else (folder, demo_folder)
 
     def _folders_for(self, name: str) -> tuple[Path, ...]:
-        return () if self._erased and digest_of(name) in self._erased else self._folders
+        if self._erased and digest_of(name) in self._erased:
+            return ()
+        return self._folders
 
     def get(self, name: str) -> bytes | None:
         """Return the bytes of a stored file, or None if it is missing or unreadable."""
@@ -77,7 +74,7 @@ class ReceiptFolder:
         is_new = not self.stat_text(name)
         write_atomic(self._folder / name, content)
         if is_new:
-            os.utime(self._folder / name, (_STORED_AT, _STORED_AT))
+            os.utime(self._folder / name, (_FIXED_MTIME, _FIXED_MTIME))
 
     def stat_text(self, name: str) -> str:
         """Return a file's size and modification time as text; "" if the file is missing."""
@@ -136,19 +133,20 @@ def erased_receipts(root: Path) -> set[str]:
 def erasure_reasons(root: Path) -> dict[str, str]:
     """Return why each receipt in the county's file ``ERASED`` was erased, by its digest; "" if unknown."""
     path = root / ERASED
-    lines = path.read_text("utf-8-sig", "replace").splitlines() if path.is_file() else ()
-    return {digest: SHA256.sub("", line).strip() for line in lines for digest in SHA256.findall(line)}
+    if not path.is_file():
+        return {}
+    reasons = {}
+    for line in path.read_text("utf-8-sig", "replace").splitlines():
+        for digest in SHA256.findall(line):
+            reasons[digest] = SHA256.sub("", line).strip()
+    return reasons
 
 
 @lru_cache(maxsize=1)  # Cached, because this is called for every village.
 def _erasures_in_log(log: Path, _stat: tuple[int, int]) -> frozenset[str]:
+    """Return the erasures in the file ``log``. Its size and time in ``_stat`` serve as the cache's key."""
     with log.open("rb") as file:
         return logged_erasures(iter(partial(file.readline, _MAX_LINE_BYTES), b""))
-
-
-def logged_erasures(lines: Iterable[bytes]) -> frozenset[str]:
-    """Return the hashes of the receipts whose erasure is recorded in these publication log entries."""
-    return frozenset(match[1].decode() for match in map(_ERASURE_ENTRY.match, lines) if match)
 
 
 def receipt_stat(store: ReceiptStore | None, sha256: str) -> str:
@@ -176,28 +174,10 @@ def stored_of(sha256: str, kind: str, content: bytes) -> Stored:
     The result has ``is_changed`` set if the bytes do not have the hash ``sha256`` or the format ``kind``.
     """
     size = picture_size(content) if kind == "jpg" else (0, 0)
-    is_kind = content.startswith(_PDF) if kind == "pdf" else size != (0, 0)
+    is_kind = content.startswith(_PDF_SIGNATURE) if kind == "pdf" else size != (0, 0)
     if not is_kind or hashlib.sha256(content).hexdigest() != sha256:
         return Stored(sha256, kind, len(content), is_changed=True)
     return Stored(sha256, kind, len(content), *size)
-
-
-def picture_size(content: bytes) -> tuple[int, int]:
-    """Return the width and the height of a JPEG in pixels, (0, 0) for anything else."""
-    position = 2 if content.startswith(_JPEG) else len(content)
-    while position + 9 < len(content) and content[position] == 0xFF:
-        marker = content[position + 1]
-        if marker in _FRAME_MARKERS:
-            height, width = content[position + 5 : position + 7], content[position + 7 : position + 9]
-            return int.from_bytes(width, "big"), int.from_bytes(height, "big")
-        if marker == 0xFF:
-            # Any number of 0xFF fill bytes may come before a marker.
-            position += 1
-        elif marker in _MARKERS_WITHOUT_LENGTH:
-            position += 2
-        else:
-            position += 2 + int.from_bytes(content[position + 2 : position + 4], "big")
-    return 0, 0
 
 
 def _is_receipt(path: Path) -> bool:

@@ -9,12 +9,11 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from generator.core.values.receipt import Stored, stored_name
+from generator.core.values.receipt import Stored, picture_size, stored_name
 from generator.privacy.redact.clean_image import clean_image
 from generator.read.registers.receipt_store import (
     ReceiptFolder,
     look_up,
-    picture_size,
     receipt_stat,
     stored_of,
 )
