@@ -1,8 +1,9 @@
-"""Notes where the refs stood before a write, so that one which was cut short is finished or undone.
+"""A write-ahead journal, with which an interrupted write to several git repositories is finished or undone.
 
-A write moves the main repository's refs last, and updates files only after that. So it is finished if those
-have moved, and undone in the other repositories if they have not. A record root is a repository or folder
-with data files.
+The writer is the desk, the web application for clerks and reviewers. It writes to record roots: the main
+repository, and any other repository or plain folder with data files. The journal records all refs before a
+write. A write moves the main repository's refs last, and updates files only after that. So recovery finishes
+the write if those refs have moved, and undoes it in the other repositories if they have not.
 """
 
 from __future__ import annotations
@@ -29,11 +30,14 @@ from generator.desk.submissions.record_roots import RecordRoots
 _LOCK = "cunwu-desk.lock"
 _JOURNAL = "cunwu-desk-journal"
 _FILES = "cunwu-desk-files"
+# The key of the checked-out branch in ``_Refs``.
 _HEAD = "HEAD"
+# The e-mail address of every commit that a desk makes ends with this.
 _DESK_ADDRESS = "@desk.invalid"
 # A git process that outlives the desk, or that somebody else runs, releases its locks within this time.
 _TRIES = 15
 _PAUSE = 0.1
+# Commit ids by the name of their ref.
 _Refs = dict[str, str]
 
 
@@ -43,16 +47,16 @@ def journalled(record_roots: RecordRoots, *, is_atomic: bool = True) -> Iterator
 
     Without ``is_atomic`` nothing is undone: what the block merged into one repository may stay.
     """
-    store = record_roots.main_repository.store
-    with file_lock(store / _LOCK):
+    git_dir = record_roots.main_repository.store
+    with file_lock(git_dir / _LOCK):
         if is_unfinished(record_roots):
-            remove_stale_locks(record_roots, since=(store / _JOURNAL).stat().st_mtime_ns)
+            remove_stale_locks(record_roots, since=(git_dir / _JOURNAL).stat().st_mtime_ns)
             # A kill during ``note_files`` leaves lists of persons in its temporary file.
-            remove_leftovers(store, _FILES)
+            remove_leftovers(git_dir, _FILES)
             _settle(record_roots)
-        (store / _FILES).unlink(missing_ok=True)
+        (git_dir / _FILES).unlink(missing_ok=True)
         refs = {str(repository.repo_root): _refs_of(repository) for repository in record_roots.repositories()}
-        write_atomic(store / _JOURNAL, json.dumps({"atomic": is_atomic, "refs": refs}).encode())
+        write_atomic(git_dir / _JOURNAL, json.dumps({"atomic": is_atomic, "refs": refs}).encode())
         try:
             yield
         except BaseException:
@@ -60,7 +64,7 @@ def journalled(record_roots: RecordRoots, *, is_atomic: bool = True) -> Iterator
             with suppress(OSError, SetupError, GitRefusedError):
                 _settle(record_roots)
             raise
-        _close(store)
+        _close(git_dir)
 
 
 def is_unfinished(record_roots: RecordRoots) -> bool:
@@ -69,7 +73,10 @@ def is_unfinished(record_roots: RecordRoots) -> bool:
 
 
 def note_files(record_roots: RecordRoots, files: Mapping[Path, bytes | None]) -> None:
-    """Note what roots without git receive once the main branch has moved; None deletes a file."""
+    """Save the new contents of files in plain folders, so that recovery can write them.
+
+    Recovery does so only if the main branch has moved. None means that the file is to be deleted.
+    """
     if files:
         texts = {
             str(path): None if content is None else base64.b64encode(content).decode()
@@ -108,11 +115,11 @@ def _made_at(path: Path) -> int:
         return -1
 
 
-def _close(store: Path) -> None:
-    (store / _FILES).unlink(missing_ok=True)
-    (store / _JOURNAL).unlink(missing_ok=True)
+def _close(git_dir: Path) -> None:
+    (git_dir / _FILES).unlink(missing_ok=True)
+    (git_dir / _JOURNAL).unlink(missing_ok=True)
     # A journal that came back after a power cut would undo the write that has been acknowledged.
-    flush_folder(store)
+    flush_folder(git_dir)
 
 
 def _refs_of(repository: Repository) -> _Refs:
@@ -140,35 +147,56 @@ def _settle(record_roots: RecordRoots) -> None:
         repository: journal["refs"].get(str(repository.repo_root), now[repository]) for repository in now
     }
     if before != now:
-        makers = _makers(main, before[main], now[main])
-        # Commits that somebody has made by hand since do not count.
-        has_moved = before[main].get(_HEAD) != now[main].get(_HEAD) and makers != {False}
-        is_done = has_moved or before[main] | {_HEAD: ""} != now[main] | {_HEAD: ""}
+        has_branch_moved = _was_moved_by_write(main, before[main], now[main])
+        have_submissions_moved = _submission_refs(before[main]) != _submission_refs(now[main])
+        must_undo = journal["atomic"] and not has_branch_moved and not have_submissions_moved
         for repository in others:
-            is_ours = False not in _makers(repository, before[repository], now[repository])
-            if journal["atomic"] and not is_done and is_ours:
+            authors = _new_authors(repository, before[repository], now[repository])
+            # Never undo a commit that somebody has made by hand since the interruption.
+            if must_undo and all(map(_is_desk, authors)):
                 _move_back(repository, before[repository], now[repository])
             else:
-                _follow(repository, before[repository], now[repository])
+                _update_files(repository, before[repository], now[repository])
                 _delete_leftovers(repository, before[repository], now[repository], now[main])
-        _follow(main, before[main], now[main])
+        _update_files(main, before[main], now[main])
         _delete_leftovers(main, before[main], now[main], now[main])
-        if has_moved and (main.store / _FILES).is_file():
-            texts = json.loads((main.store / _FILES).read_bytes() or b"{}")
-            files = {
-                Path(name): None if text is None else base64.b64decode(text) for name, text in texts.items()
-            }
-            write_files(files)
+        if has_branch_moved:
+            write_files(_noted_files(main.store))
     _close(main.store)
 
 
-def _makers(repository: Repository, before: _Refs, now: _Refs) -> set[bool]:
-    """Return, for the branch's new commits, whether a desk made them."""
+def _was_moved_by_write(repository: Repository, before: _Refs, now: _Refs) -> bool:
+    """Return whether the branch has moved, other than by commits that somebody has made by hand."""
+    if before.get(_HEAD) == now.get(_HEAD):
+        return False
+    authors = _new_authors(repository, before, now)
+    return not authors or any(map(_is_desk, authors))
+
+
+def _submission_refs(refs: _Refs) -> _Refs:
+    return {ref: commit for ref, commit in refs.items() if ref != _HEAD}
+
+
+def _new_authors(repository: Repository, before: _Refs, now: _Refs) -> set[str]:
+    """Return the e-mail addresses of the authors of the branch's new commits."""
     old = before.get(_HEAD)
     new = now.get(_HEAD)
     if not old or not new or old == new or repository.find(old) is None:
         return set()
-    return {entry.email.endswith(_DESK_ADDRESS) for entry in list_notes(repository.repo_root, new, f"^{old}")}
+    new_commits = list_notes(repository.repo_root, new, f"^{old}")
+    return {commit.email for commit in new_commits}
+
+
+def _is_desk(email: str) -> bool:
+    return email.endswith(_DESK_ADDRESS)
+
+
+def _noted_files(git_dir: Path) -> dict[Path, bytes | None]:
+    """Return the files that ``note_files`` saved, if any."""
+    if not (git_dir / _FILES).is_file():
+        return {}
+    texts = json.loads((git_dir / _FILES).read_bytes() or b"{}")
+    return {Path(name): None if text is None else base64.b64decode(text) for name, text in texts.items()}
 
 
 def _move_back(repository: Repository, before: _Refs, now: _Refs) -> None:
@@ -199,7 +227,7 @@ def move_or_refuse(repository: Repository, moves: list[tuple[str, str, str]]) ->
         raise busy_error(_("Not done: another program is writing to this repository; try again in a moment"))
 
 
-def _follow(repository: Repository, before: _Refs, now: _Refs) -> None:
+def _update_files(repository: Repository, before: _Refs, now: _Refs) -> None:
     """Update the files that the branch's move changed, except those that somebody has edited since."""
     old = before.get(_HEAD)
     new = now.get(_HEAD)
@@ -210,9 +238,11 @@ def _follow(repository: Repository, before: _Refs, now: _Refs) -> None:
     unedited = []
     for name, old_content, new_content in zip(names, contents[::2], contents[1::2], strict=True):
         path = repository.repo_root / name
-        on_disk = _unix(path.read_bytes() if path.is_file() else None)
-        if on_disk == _unix(old_content) or _is_half_written(on_disk, _unix(new_content)):
+        on_disk = _with_unix_line_ends(path.read_bytes() if path.is_file() else None)
+        is_old = on_disk == _with_unix_line_ends(old_content)
+        if is_old or _is_half_written(on_disk, _with_unix_line_ends(new_content)):
             unedited.append(name)
+    # This checks the files out from the new commit, and deletes those that the commit removed.
     repository.follow(unedited, old)
 
 
@@ -232,5 +262,5 @@ def _is_half_written(on_disk: bytes, new_content: bytes) -> bool:
     return not unwritten or not ends_with_whole_line
 
 
-def _unix(content: bytes | None) -> bytes:
+def _with_unix_line_ends(content: bytes | None) -> bytes:
     return (content or b"").replace(b"\r\n", b"\n")
