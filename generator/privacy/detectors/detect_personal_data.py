@@ -1,6 +1,10 @@
 """Runs all detectors of personal data on a text or on a row of cells.
 
 A hit is a ``Match``. A heading is the column name or YAML key under which a text appears.
+
+There are two families of detectors. Those of ``masking`` find text that can be masked, such as a name beside
+an illness. Those in ``_all_hits`` find mainly numbers, such as ID, card and phone numbers. ``detect_row``
+merges their hits, so that nothing is reported twice.
 """
 
 from __future__ import annotations
@@ -48,8 +52,18 @@ _PERSONAL_LABELS = frozenset(
 )
 # The kinds whose hit is the personal value itself, and not the name of its owner.
 _VALUE_KINDS = (ACCOUNT, CONTACT, *DETAIL_KINDS)
+# Four digits close together, or the asterisk of a masked number.
 _DIGITS = re.compile(r"(?:\d\D{0,4}){3}[\dXx]|[*＊]")
+# Headings for a person's age, class or school.
 _SENSITIVE_HEADING = re.compile("年龄|岁数|班级|年级|就读|学校")
+_ID_LENGTH = 18
+_OLD_ID_LENGTH = 15
+_MOBILE_LENGTH = 11
+_OTHER_CARD_LENGTHS = (19, 17, 16)
+# The lengths to try for a split number. An ID number is first, because its checks are the strictest.
+_SPLIT_LENGTHS = (_ID_LENGTH, _MOBILE_LENGTH, *_OTHER_CARD_LENGTHS, _OLD_ID_LENGTH)
+# A grouping is the lengths of the pieces in which people write a number.
+_OLD_ID_GROUPINGS = ((6, 6, 3), (6, 9), (12, 3))
 _MOBILE_GROUPINGS = ((3, 4, 4), (3, 8), (7, 4))
 _CARD_GROUPINGS = frozenset(
     {
@@ -68,8 +82,14 @@ _CARD_GROUPINGS = frozenset(
         (6, 6, 7),
     }
 )
-_SPLIT_DIGITS = re.compile(r"[0-9][ \x1f]+[0-9Xx×]")
-Row = Sequence[tuple[str, str]]
+# Digits with spaces or a border of cells between them.
+_SPLIT_DIGITS = re.compile(f"[0-9][ {CELL}]+[0-9Xx×]")
+# Neighbouring cells may form a number of these kinds by chance. The label makes such a number credible.
+_CONFIRMING_LABELS = {
+    "mobile": NumberLabel.PHONE,
+    "bank-card": NumberLabel.ACCOUNT,
+    "citizen-id-15": NumberLabel.ID,
+}
 
 
 def office_lines(phones: Sequence[str]) -> frozenset[str]:
@@ -90,16 +110,18 @@ def detect_row(
     """Return what is personal in a row of (heading, text), each hit with the index of its cell.
 
     Every text gets its verdict here, whatever file it is in. ``offices`` are the public contacts, as
-    :func:`office_lines` returns them. ``beside`` are titles, or the other fields of a record. They count as
-    further cells, but only for what can be masked. A number that is cut over cells is a hit in each of them.
+    :func:`office_lines` returns them. ``beside`` are titles, or the other fields of a record. They are
+    searched only for text to mask, as if they were further cells: a title about an illness makes a name in
+    the row personal. A number that is split over cells is a hit in each of those cells.
     """
     row = CELL.join(text for _, text in cells)
     is_sensitive = any(_is_sensitive_by_heading(heading, text) for heading, text in cells)
-    maskable = possible_hits([*cells, *beside], offices)
+    masking_hits = possible_hits([*cells, *beside], offices)
     if not is_sensitive and not may_match(row):
-        return maskable
+        return masking_hits
     has_person = any(is_person_heading(heading) and is_person(text) for heading, text in cells)
-    named_cells = {index for index, hit in maskable if hit.kind not in _VALUE_KINDS}
+    # Where the masking detectors have found a person, the other detectors need not report that person again.
+    named_cells = {index for index, hit in masking_hits if hit.kind not in _VALUE_KINDS}
     row_hits: list[tuple[int, Match]] = []
     for index, (heading, text) in enumerate(cells):
         if (has_person and text) or _needs_detectors(heading, text):
@@ -110,18 +132,26 @@ def detect_row(
     cells_with_error = {index for index, hit in row_hits if hit.is_error}
     if len(cells) > 1:
         row_hits += [
-            (index, hit) for index, hit in split_hits(cells, offices) if index not in cells_with_error
+            (index, hit) for index, hit in _split_hits(cells, offices) if index not in cells_with_error
         ]
-    # A number that is refused anyway needs no second finding as a value to mask.
-    refused: set[tuple[int, int]] = set()
-    for index, hit in row_hits:
-        if hit.is_error:
-            refused.update((index, offset) for offset in range(hit.start, hit.end))
-    for index, hit in maskable:
-        is_value = hit.kind in _VALUE_KINDS
-        if not is_value or refused.isdisjoint((index, offset) for offset in range(hit.start, hit.end)):
-            row_hits.append((index, hit))
+    row_hits += _without_refused_values(masking_hits, row_hits)
     return sorted(row_hits, key=lambda pair: (pair[0], pair[1].start))
+
+
+def _without_refused_values(
+    masking_hits: Sequence[tuple[int, Match]], other_hits: Sequence[tuple[int, Match]]
+) -> list[tuple[int, Match]]:
+    """Return ``masking_hits`` except the values, such as numbers, that are errors in ``other_hits`` too."""
+    refused_characters: set[tuple[int, int]] = set()
+    for index, hit in other_hits:
+        if hit.is_error:
+            refused_characters.update((index, offset) for offset in range(hit.start, hit.end))
+    kept = []
+    for index, hit in masking_hits:
+        characters = ((index, offset) for offset in range(hit.start, hit.end))
+        if hit.kind not in _VALUE_KINDS or refused_characters.isdisjoint(characters):
+            kept.append((index, hit))
+    return kept
 
 
 @lru_cache(maxsize=4096)
@@ -158,7 +188,7 @@ def _all_hits(
     for claim in _NUMBER_DETECTORS:
         numbers.claim(claim)
     yield from numbers.hits
-    yield from paper_hits(normalised, label)
+    yield from paper_hits(normalised, label)  # passports and other identity documents
     yield from plate_hits(normalised)
     yield from mask_hits(normalised, heading, label)
     if has_person:
@@ -179,9 +209,13 @@ def _without_overlaps(hits: Iterator[Match]) -> list[Match]:
     return disjoint
 
 
-def split_hits(cells: Row, offices: frozenset[str]) -> Iterator[tuple[int, Match]]:
-    """Yield (cell index, hit) for each fragment of a number that is split over neighbouring cells."""
-    starts = [0, *accumulate(len(text) + 1 for _, text in cells)]
+def _split_hits(cells: Cells, offices: frozenset[str]) -> Iterator[tuple[int, Match]]:
+    """Yield (cell index, hit) for each fragment of a number that is split over neighbouring cells.
+
+    A ``position`` and a run's ``at`` count only the row's digits. A run's ``start`` and ``end`` are offsets
+    in the row's text.
+    """
+    cell_starts = [0, *accumulate(len(text) + 1 for _, text in cells)]
     row = without_codes(normalise(CELL.join(text for _, text in cells)))
     if not _SPLIT_DIGITS.search(row):
         return
@@ -194,58 +228,53 @@ def split_hits(cells: Row, offices: frozenset[str]) -> Iterator[tuple[int, Match
             continue
         kind, length = split
         runs = numbers.joined.runs_within(position, length)
-        indexes = [bisect_right(starts, run.start) - 1 for run in runs]
-        if kind not in ("citizen-id", "residence-permit"):
-            wanted = {
-                "mobile": NumberLabel.PHONE,
-                "bank-card": NumberLabel.ACCOUNT,
-                "citizen-id-15": NumberLabel.ID,
-            }[kind]
+        indexes = [bisect_right(cell_starts, run.start) - 1 for run in runs]
+        if kind in _CONFIRMING_LABELS:
             labels = {numbers.near(position), *(headings[index] for index in indexes)}
-            has_zero = any(numbers.joined.digits[run.at] == "0" for run in runs[1:])
+            # An amount or a count has no leading zero, but a piece of a longer number may.
+            has_leading_zero = any(numbers.joined.digits[run.at] == "0" for run in runs[1:])
             has_generic_headings = all(is_generic_column[index] for index in indexes)
-            is_likely = kind != "citizen-id-15" and (has_zero or has_generic_headings)
-            if wanted not in labels and not is_likely:
+            is_likely = kind != "citizen-id-15" and (has_leading_zero or has_generic_headings)
+            if _CONFIRMING_LABELS[kind] not in labels and not is_likely:
                 continue
         numbers.mark_taken(position, length)
         for index in dict.fromkeys(indexes):
             cell_runs = [run for run, other in zip(runs, indexes, strict=True) if other == index]
-            yield index, error(kind, cell_runs[0].start - starts[index], cell_runs[-1].end - starts[index])
+            yield (
+                index,
+                error(kind, cell_runs[0].start - cell_starts[index], cell_runs[-1].end - cell_starts[index]),
+            )
 
 
 def _split_at(numbers: Numbers, position: int) -> tuple[str, int] | None:
     """Return the kind and length of the number that begins at ``position`` and spans several cells."""
     if numbers.taken[position]:
         return None
-    for length in (18, 11, 19, 17, 16, 15):
+    for length in _SPLIT_LENGTHS:
+        # A WIDE gap between digits is a border of cells or a few words. A FAR gap is too long to join.
         if numbers.gap(position, length) != WIDE or not _is_split_only_by_cells(numbers, position, length):
             continue
         digits = numbers.digits_at(position, length)
-        group_lengths = numbers.joined.shape(position, length)
-        if (
-            length == 18
-            and max(group_lengths) >= 6
-            and len(group_lengths) <= 5
-            and (kind := identity_kind(digits))
-        ):
+        grouping = numbers.joined.shape(position, length)
+        if kind := _kind_of_split_number(digits, grouping, numbers.offices):
             return kind, length
-        if (
-            length == 11
-            and group_lengths in _MOBILE_GROUPINGS
-            and is_mobile(digits)
-            and digits not in numbers.offices
-        ):
-            return "mobile", length
-        if digits.isdigit() and group_lengths in _CARD_GROUPINGS and is_domestic_card(digits):
-            return "bank-card", length
-        if (
-            length == 15
-            and digits.isdigit()
-            and group_lengths in ((6, 6, 3), (6, 9), (12, 3))
-            and is_old_citizen_id(digits)
-        ):
-            return "citizen-id-15", length
     return None
+
+
+def _kind_of_split_number(digits: str, grouping: tuple[int, ...], offices: frozenset[str]) -> str:
+    """Return the kind of ``digits``, or "" unless they are valid and grouped as people write that kind."""
+    is_grouped_like_id = len(digits) == _ID_LENGTH and max(grouping) >= 6 and len(grouping) <= 5
+    if is_grouped_like_id and (kind := identity_kind(digits)):
+        return kind
+    if grouping in _MOBILE_GROUPINGS and is_mobile(digits) and digits not in offices:
+        return "mobile"
+    if not digits.isdigit():
+        return ""
+    if grouping in _CARD_GROUPINGS and is_domestic_card(digits):
+        return "bank-card"
+    if grouping in _OLD_ID_GROUPINGS and is_old_citizen_id(digits):
+        return "citizen-id-15"
+    return ""
 
 
 def _is_split_only_by_cells(numbers: Numbers, position: int, length: int) -> bool:
