@@ -1,4 +1,15 @@
-"""A flag: a question for the auditor about rows that pass every check."""
+"""A flag: a question for the auditor about rows that pass every check.
+
+A "red flag" is a rule, such as "an advance remains unsettled". A "flag" is one result of such a rule.
+
+An auditor's answer is stored with the flag's id and digest. The id stays the same when the rows change. The
+digest does not, so a changed row reopens the question. Two events change a digest although no row changed,
+and ``Flag.digests`` keeps answers valid across both:
+
+- A list of persons is sealed, which means that it gets a secret salt. Its rows' digests then include the
+  salt, so that nobody can test guessed names against them.
+- The program is upgraded from a release whose digests did not start with ``EDITION``.
+"""
 
 from __future__ import annotations
 
@@ -11,6 +22,7 @@ from typing import NamedTuple, TypeVar
 from generator.core.language import join_texts
 
 _Row = TypeVar("_Row")
+# Replaces the digits of a hexadecimal digest with letters.
 _LETTERS = str.maketrans("0123456789", "ghjkmnpqrs")
 # The first letter of a flag's digest. No digest that an earlier release wrote has this letter.
 EDITION = "v"
@@ -21,6 +33,7 @@ class FlaggedRow(NamedTuple):
 
     village: str
     item: str
+    # The name of the record's file without its suffix, such as 2026-07. Stems sort by period.
     stem: str
     file: str
     # The line is 0 if the whole table is meant.
@@ -34,10 +47,11 @@ class FlaggedRow(NamedTuple):
     cells: tuple[tuple[str, str], ...] = ()
     # The digests of the row's receipts.
     receipts: tuple[str, ...] = ()
-    # In a sealed list, ``digest`` is salted, and this is the digest from before the list was sealed.
+    # For a row of a sealed list, the ``digest`` that it had without the salt. Otherwise "".
     unsealed: str = ""
-    # A digest of what the private content folder adds to the row.
+    # A digest of the private facts that are stored beside the row, such as its payee and its invoices.
     beside: str = ""
+    # The column that describes the row, such as a ledger's summary.
     lead_column: str = ""
     # Whether the row is in its record's main table, unlike a deleted row, a bank's line or a document's part.
     is_in_table: bool = False
@@ -49,7 +63,7 @@ class FlaggedRow(NamedTuple):
 
 
 class Flag(NamedTuple):
-    """What a red flag asks about some rows of a village."""
+    """One question that a rule (a red flag) raises about some rows of a village."""
 
     # The name of the red flag, and the slug of the village.
     name: str
@@ -64,7 +78,8 @@ class Flag(NamedTuple):
     message: str
     # The first row is the one to look at.
     rows: tuple[FlaggedRow, ...]
-    # Whether the flag rests on a link that no key declares, a sum read from words, or records with gaps.
+    # Whether the flag is only probable. That is so if it links rows that do not cite each other (a payment
+    # and a contract with similar names), uses an amount read from prose, or rests on records with gaps.
     is_likely: bool = False
     # Whether the amount also depends on other rows than the flag's own.
     is_estimate: bool = False
@@ -80,10 +95,12 @@ class Flag(NamedTuple):
     joined: tuple[str, ...] = ()
     # Further sentences, which a list of flags collapses.
     details: tuple[str, ...] = ()
-    # Whether only a link is missing. Such a gap becomes a flag only if an auditor asks about it.
+    # Whether the rule merely failed to find a related record, such as the repayment of an advance. This is
+    # shown as a note, and becomes a flag only if an auditor asks about it.
     is_gap: bool = False
-    # Set for a published change that earlier releases counted differently. Its answers stay valid, whatever
-    # digest they have, because a published change cannot change again.
+    # Whether answers stay valid whatever digest they have. This is set for a flag about a published
+    # correction that earlier releases of the program calculated differently. Its digest may differ from the
+    # stored one, although a published correction cannot change.
     is_settled: bool = False
 
     @property
@@ -118,15 +135,24 @@ class Flag(NamedTuple):
 
         A guessed name can be tested against the digest, so it stays with the auditors and in private content.
         """
-        return EDITION + self._digest(None)[1:]
+        return _with_edition(self._digest(unsealed_from=None))
 
     @property
     def digests(self) -> list[str]:
-        """Return each digest of the same rows: also before a list was sealed, and in earlier releases."""
-        stems = (None, *sorted({row.stem for row in self.rows if row.unsealed}))
-        return [form for digest in map(self._digest, stems) for form in (EDITION + digest[1:], digest)]
+        """Return every digest that an answer about these same rows may have been stored with.
+
+        The rows may be in the lists of several periods. An answer may date from a time when the earlier lists
+        were sealed and the later ones were not, so each sealed period is tried as that boundary.
+        """
+        sealed_stems = sorted({row.stem for row in self.rows if row.unsealed})
+        digests = []
+        for unsealed_from in (None, *sealed_stems):
+            digest_without_edition = self._digest(unsealed_from)
+            digests += [_with_edition(digest_without_edition), digest_without_edition]
+        return digests
 
     def _digest(self, unsealed_from: str | None) -> str:
+        """Return the digest from before the lists of the period ``unsealed_from`` and later were sealed."""
         amount = "" if self.amount is None or self.is_estimate else f"{self.amount:.2f}"
         row_digests = []
         for row in self.rows:
@@ -134,6 +160,11 @@ class Flag(NamedTuple):
             digest = row.unsealed if was_unsealed else row.digest
             row_digests.append(digest + row.beside)
         return short_digest(amount, *sorted(filter(None, row_digests)), *self.joined)
+
+
+def _with_edition(digest: str) -> str:
+    """Return ``digest`` with ``EDITION`` in place of its first letter."""
+    return EDITION + digest[1:]
 
 
 def in_file_order(rows: Sequence[_Row], place: Callable[[_Row], tuple[str, int]]) -> list[_Row]:
