@@ -1,4 +1,8 @@
-"""Formats a county's corrections in a date range as text, HTML, CSV and JSON."""
+"""Formats a county's corrections in a date range as text, HTML, CSV and JSON.
+
+A correction ``is_waiting`` if it is committed but not yet published. It ``has_more`` if figures changed that
+its ``money`` does not include.
+"""
 
 from __future__ import annotations
 
@@ -6,6 +10,7 @@ import json
 from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import pairwise
+from typing import NamedTuple
 
 from generator.check.reports.report_html import render_report
 from generator.compare.corrections.correction_phrases import authors_text, reason_line
@@ -25,6 +30,31 @@ from generator.core.values.names import readers_language
 from generator.core.values.site_change import ChangeOfSite
 from generator.read.formats.cells.damaged_text import spreadsheet_text
 from generator.read.formats.csv_text import format_csv
+
+
+class _CsvRow(NamedTuple):
+    """A line of the CSV report; the fields are its columns, in order."""
+
+    category: str
+    amount: str = ""
+    village: str = ""
+    title: str = ""
+    changed_on: str = ""
+    kind: str = ""
+    role: str = ""
+    review: str = ""
+    reason: str = ""
+    commit: str = ""
+    published_on: str = ""
+    is_new: str = ""
+    changes: str = ""
+    file: str = ""
+    author: str = ""
+
+    def cells(self) -> list[str]:
+        """Return the cells, with the texts escaped so that a spreadsheet does not run them as formulas."""
+        category, amount, *texts = self
+        return [category, amount, *(spreadsheet_text(for_user(text)) for text in texts)]
 
 
 def corrections_text(corrections: CountyCorrections) -> str:
@@ -51,54 +81,74 @@ def corrections_text(corrections: CountyCorrections) -> str:
 
 def corrections_csv(corrections: CountyCorrections) -> str:
     """Return the report for a spreadsheet: a line for each correction, then one for each new record."""
-    headings = [
-        _("Category"),
-        _("Amount (yuan)"),
-        _("Village"),
-        _("Content"),
-        pgettext("date", "Changed"),
-        _("Kind"),
-        _("Role"),
-        _("Review"),
-        _("Reason"),
-        _commit_heading(),
-        _("First publication"),
-        _("Published and changed within the period"),
-        _("What changed"),
-        _("File"),
-        _("Pushed or signed by"),
-    ]
-    rows = [headings]
-    for entry in worded_entries(corrections):
-        cells = (
-            entry.village,
-            entry.title,
-            entry.day,
-            entry.kind,
-            entry.role,
-            entry.reviewed,
-            entry.reason and entry.why,
-            entry.commit,
-            entry.published,
-            _("Yes") if entry.is_new else "",
-            join_texts("\n", entry.rows),
-            entry.path,
-            entry.author,
-        )
-        amount = "" if entry.is_unknown else f"{entry.money:.2f}"
-        rows.append([_category(entry), amount, *map(_cell, cells)])
+    headings = _CsvRow(
+        category=_("Category"),
+        amount=_("Amount (yuan)"),
+        village=_("Village"),
+        title=_("Content"),
+        changed_on=pgettext("date", "Changed"),
+        kind=_("Kind"),
+        role=_("Role"),
+        review=_("Review"),
+        reason=_("Reason"),
+        commit=_commit_heading(),
+        published_on=_("First publication"),
+        is_new=_("Published and changed within the period"),
+        changes=_("What changed"),
+        file=_("File"),
+        author=_("Pushed or signed by"),
+    )
+    rows = [list(headings)]
+    rows += map(_correction_row, worded_entries(corrections))
     rows += map(_site_change_row, corrections.site_changes)
     for record in corrections.new:
-        new_record = (record.village.name, record.title, *[""] * 6, str(record.day), "", "", record.path, "")
-        rows.append([_("Newly published"), "", *map(_cell, new_record)])
+        row = _CsvRow(
+            category=_("Newly published"),
+            village=record.village.name,
+            title=record.title,
+            published_on=str(record.day),
+            file=record.path,
+        )
+        rows.append(row.cells())
     # Without a byte order mark, spreadsheet programs assume the Chinese legacy encoding GBK.
     return "\ufeff" + format_csv(rows, "\r\n")
 
 
+def _correction_row(entry: WordedCorrection) -> list[str]:
+    # ``money`` is the number, whereas ``amount`` is its wording for the other formats.
+    amount = "" if entry.is_unknown else f"{entry.money:.2f}"
+    return _CsvRow(
+        category=_category(entry),
+        amount=amount,
+        village=entry.village,
+        title=entry.title,
+        changed_on=entry.day,
+        kind=entry.kind,
+        role=entry.role,
+        review=entry.reviewed,
+        reason=_stated_reason(entry),
+        commit=entry.commit,
+        published_on=entry.published,
+        is_new=_("Yes") if entry.is_new else "",
+        changes=join_texts("\n", entry.rows),
+        file=entry.path,
+        author=entry.author,
+    ).cells()
+
+
 def _site_change_row(change: ChangeOfSite) -> list[str]:
-    lines = join_texts("\n", auditor_lines(change))
-    cells = ("", "", "", change.day, *[""] * 7, lines, "\n".join(change.files), authors_text(change.author))
-    return [site_changes_title(), *map(_cell, cells)]
+    return _CsvRow(
+        category=site_changes_title(),
+        changed_on=change.day,
+        changes=join_texts("\n", auditor_lines(change)),
+        file="\n".join(change.files),
+        author=authors_text(change.author),
+    ).cells()
+
+
+def _stated_reason(entry: WordedCorrection) -> str:
+    """Return the reason as it is printed, or "". Without a reason, ``why`` is a note that it is missing."""
+    return entry.why if entry.reason else ""
 
 
 def _site_change_fields(change: ChangeOfSite) -> dict[str, object]:
@@ -112,12 +162,14 @@ def _site_change_fields(change: ChangeOfSite) -> dict[str, object]:
 
 
 def _commit_heading() -> str:
-    """Return the heading of a commit's id. Its Chinese text is also that of the desk's button "Submit"."""
-    return "Commit" if readers_language() == ENGLISH else _("Submit")
+    """Return the heading of the column of commit ids.
 
-
-def _cell(text: str) -> str:
-    return spreadsheet_text(for_user(text))
+    In Chinese, both "commit" and "submit" are 提交. Translations are looked up by their Chinese text, so two
+    messages cannot share one, even with a context. The heading therefore borrows the message "Submit".
+    """
+    if readers_language() == ENGLISH:
+        return "Commit"
+    return _("Submit")
 
 
 def corrections_json(corrections: CountyCorrections, county_language: str = "") -> str:
@@ -137,7 +189,7 @@ def _report_values(county_corrections: CountyCorrections) -> dict[str, object]:
             "day": entry.day,
             "role": entry.role,
             "reviewed": entry.reviewed,
-            "reason": entry.reason and entry.why,
+            "reason": _stated_reason(entry),
             "commit": entry.commit,
             "published": entry.published,
             "new": entry.is_new,
@@ -188,7 +240,10 @@ def corrections_html(corrections: CountyCorrections) -> str:
 
 
 def _headings(entries: Sequence[WordedCorrection]) -> dict[int, str]:
-    """Return each section's heading by the number of its first entry. Amounts that come first need none."""
+    """Return each section's heading by the number of its first entry.
+
+    If the report starts with the corrections of amounts, that section has no heading.
+    """
     titles = {
         ReportPart.DECISIONS: _("Changes to election results and rules"),
         ReportPart.AMOUNTS: _("Other corrections"),
