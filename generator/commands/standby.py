@@ -1,6 +1,9 @@
 """A standby: a process that has loaded the program, and forks itself to run the commands of others.
 
-A hook's command (the client) that finds a standby's name in its environment sends the standby its arguments,
+The purpose is speed: the server's git hooks run several cunwu commands for each push, and each of them would
+otherwise import the whole program again.
+
+A command (the client) that finds a standby's name in its environment sends the standby its arguments,
 environment, working folder and streams, and exits with the fork's exit code. If no standby accepts the
 command, the client runs it. Each side accepts only a process of the same user. This module is loaded before
 anything else, so it imports only the standard library.
@@ -20,10 +23,12 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import NoReturn
 
-_STREAMS = (0, 1, 2)
+_STDIN = 0
+_STREAMS = (_STDIN, 1, 2)
 _TAKEN = b"+"
 # More than the system lets one message hold.
 _LONGEST_REQUEST = 1 << 20
+# As in a shell, the exit code of a killed process is this plus the number of the signal.
 _SIGNALLED = 128
 
 
@@ -35,15 +40,25 @@ def hand_over(name: str) -> None:
             if not _is_own_user(connection):
                 return
             folder = os.open(".", os.O_RDONLY)
-            os.umask(mask := os.umask(0))
-            request = marshal.dumps((_program(), sys.argv[1:], dict(os.environ), mask))
+            request = marshal.dumps((_program(), sys.argv[1:], dict(os.environ), _current_umask()))
             socket.send_fds(connection, [request], [*_STREAMS, folder])
             if connection.recv(1) != _TAKEN:
                 return
         except OSError:
             return
         # The standby may already have run a part of the command, so the client must not run it again.
-        raise SystemExit((connection.recv(1) or [_SIGNALLED + signal.SIGKILL])[0])
+        reply = connection.recv(1)
+        if not reply:
+            # The connection closed without an exit code, so the fork was killed.
+            raise SystemExit(_SIGNALLED + signal.SIGKILL)
+        raise SystemExit(reply[0])
+
+
+def _current_umask() -> int:
+    """Return the umask, which can only be read by setting it."""
+    mask = os.umask(0)
+    os.umask(mask)
+    return mask
 
 
 def stand_by(name: str, load: Callable[[], None], is_current: Callable[[], bool]) -> None:
@@ -64,7 +79,7 @@ def stand_by(name: str, load: Callable[[], None], is_current: Callable[[], bool]
     # Ignoring this signal makes the system reap the forks that have ended.
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     listener.listen()
-    while 0 not in select.select([0, listener.fileno()], [], [])[0] and is_current():
+    while _wait_for_client(listener) and is_current():
         with listener.accept()[0] as connection:
             if _is_own_user(connection) and not os.fork():
                 listener.close()
@@ -74,21 +89,30 @@ def stand_by(name: str, load: Callable[[], None], is_current: Callable[[], bool]
     raise SystemExit(0)
 
 
+def _wait_for_client(listener: socket.socket) -> bool:
+    """Block until a client connects and return True, or until standard input ends and return False."""
+    readable, _writable, _failed = select.select([_STDIN, listener.fileno()], [], [])
+    return _STDIN not in readable
+
+
 def _take(connection: socket.socket, set_by_modules: Mapping[str, str]) -> None:
     """Return in the process that will run the client's command; its parent stays to watch it."""
     request, descriptors, _flags, _address = socket.recv_fds(connection, _LONGEST_REQUEST, len(_STREAMS) + 1)
-    program, *call = marshal.loads(request) if request else (None,)  # noqa: S302 (own user)
+    if not request:
+        os._exit(0)
+    # Unpack the rest only after the comparison, since another installation may send other fields.
+    program, *call = marshal.loads(request)  # noqa: S302 (own user)
     if program != _program():
         os._exit(0)
     connection.send(_TAKEN)
     if command := os.fork():
         _watch(command, connection)
     _use_streams_and_folder(descriptors)
-    words, variables, mask = call
+    arguments, variables, mask = call
     os.umask(mask)
     os.environ.clear()
     os.environ.update(variables | set_by_modules)
-    sys.argv[1:] = words
+    sys.argv[1:] = arguments
 
 
 def _watch(command: int, connection: socket.socket) -> NoReturn:

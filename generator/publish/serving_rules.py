@@ -5,17 +5,22 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from generator.core.config.county_config import CountyConfig
-from generator.core.values.site import file_name
+from generator.core.values.site import AFTER, file_name
 
 IMMUTABLE = "public, max-age=31536000, immutable"
 FIVE_MINUTES = "public, max-age=300"
 REVALIDATE = "no-cache"
 NO_STORE = "no-store"
 LIST_ROBOTS = "noindex, noarchive, nosnippet"
+# An asset with a hash of its content in its name, such as /assets/site.1a2b3c4d.css.
 HASHED = r"^/assets/.*\.[0-9a-f]{8}\.[a-z0-9]+$"
 # Search indexes and manifests must be from the same release as the pages and service worker that read them.
 SAME_RELEASE = r"(^|/)(search/[^/]+\.json|manifest\.json)$"
+# The files that may be five minutes out of date. This is not every type in ``MEDIA_TYPES``: pages, and the
+# publication log (jsonl) with its signatures and timestamps, are revalidated on every request.
 DOWNLOADS = r"\.(csv|json|yaml|xml|ics|pdf|xlsx|zip|png|jpe?g|webp|svg|txt)$"
+# Servers normalise the path "/." away, so this pattern matches no request.
+_NO_PATH = r"^/\.$"
 
 MEDIA_TYPES: Mapping[str, tuple[str, ...]] = {
     "text/html": ("html",),
@@ -32,7 +37,8 @@ MEDIA_TYPES: Mapping[str, tuple[str, ...]] = {
     "application/pdf": ("pdf",),
     "application/zip": ("zip",),
     "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": ("xlsx",),
-    "application/octet-stream": ("sig", "tsr", "after"),
+    # Signatures, timestamps, and the files that replace a list's pages when its display period ends.
+    "application/octet-stream": ("sig", "tsr", AFTER.removeprefix(".")),
     "image/svg+xml": ("svg",),
     "image/png": ("png",),
     "image/jpeg": ("jpg", "jpeg"),
@@ -65,10 +71,12 @@ def temporary_pages_pattern(lists: Sequence[str], languages: Sequence[str] = ())
     ``languages`` are the folders of further languages.
     """
     if not lists:
-        return r"^/\.$"
-    below = f"(({'|'.join(languages)})/)?" if languages else ""
-    file_names = "|".join(file_name(name, "")[:-1] for name in lists)
-    return rf"^/{below}[^/]+/(({'|'.join(lists)})/|data/({file_names})-[0-9])"
+        return _NO_PATH
+    language_folder = f"(({'|'.join(languages)})/)?" if languages else ""
+    # A download is named ITEM-PERIOD, so its name without a period ends with the hyphen.
+    download_names = "|".join(file_name(name, "").removesuffix("-") for name in lists)
+    # The pattern matches /en/VILLAGE/ITEM/… and /VILLAGE/data/ITEM-2026…, for example.
+    return rf"^/{language_folder}[^/]+/(({'|'.join(lists)})/|data/({download_names})-[0-9])"
 
 
 def temporary_lists(config: CountyConfig) -> tuple[str, ...]:
@@ -77,5 +85,5 @@ def temporary_lists(config: CountyConfig) -> tuple[str, ...]:
 
 
 def languages_below(config: CountyConfig) -> tuple[str, ...]:
-    """Return the folders of the languages other than the first."""
+    """Return the folders of the further languages, such as "en". The main language has no folder."""
     return tuple(language.code for language in config.languages[1:])

@@ -67,7 +67,8 @@ class RunningBalance(Check, Bookkeeping):
         expense = ledger.expense
         balance = ledger.balance
         for series, index, before in ledger.breaks():
-            stated, last = balance[index], balance[before]
+            stated = balance[index]
+            last = balance[before]
             assert stated is not None
             assert last is not None
             yield Finding.of(
@@ -84,6 +85,8 @@ class RunningBalance(Check, Bookkeeping):
 
 
 _BALANCE_ROLES = ("opening", "income", "expense", "closing")
+# The amount and line number of a total row that the table lacks. Line 1 is the header.
+_ABSENT_TOTAL = (ZERO, 1)
 
 
 @dataclass(frozen=True)
@@ -99,7 +102,9 @@ class PeriodBalance(Check):
         "The opening balance plus income minus expense does not equal the closing balance: "
         "one of the four figures was copied incorrectly"
     )
+    # The option ``kind`` requires all of these other options.
     needs_with: ClassVar = {"kind": ("amount", "label", "total", *_BALANCE_ROLES)}
+    # Skip this check if a total is wrong, because it would repeat that error.
     rests_on = Total
 
     by: Columns = ()
@@ -120,7 +125,10 @@ class PeriodBalance(Check):
         _require_amounts(item, () if self.kind else _BALANCE_ROLES)
 
     def check(self, rows: CheckedRows) -> Iterator[Finding]:
-        """Yield a finding where opening + income − expense is not the closing."""
+        """Yield a finding where opening + income − expense is not the closing.
+
+        ``moved`` is the net amount of transfers between accounts, which are neither income nor expense.
+        """
         schema = rows.table.schema
         for flow in (flow for flow in self.flows(rows.table) if isinstance(flow, Flow)):
             computed = flow.opening + flow.income - flow.expense + flow.moved
@@ -168,10 +176,14 @@ class PeriodBalance(Check):
     def _flow(
         self, series: Series, totals: Mapping[str, tuple[Decimal, int]], table: Table
     ) -> Flow | Turnover:
-        (opening, opening_line), (income, _line), (expense, _line), (closing, line) = (
-            totals.get(kind, (ZERO, 1)) for kind in (self.opening, self.income, self.expense, self.closing)
-        )
-        if self.opening in totals or not table.schema.rows.statement:
+        """Return an account's figures from its total rows, which map a kind to its amount and line."""
+        opening, opening_line = totals.get(self.opening, _ABSENT_TOTAL)
+        income, _line = totals.get(self.income, _ABSENT_TOTAL)
+        expense, _line = totals.get(self.expense, _ABSENT_TOTAL)
+        closing, line = totals.get(self.closing, _ABSENT_TOTAL)
+        # A statement with a free layout may leave out its balances. In any other, a missing row means zero.
+        has_free_layout = bool(table.schema.rows.statement)
+        if self.opening in totals or not has_free_layout:
             return Flow(
                 series=series,
                 opening=opening,
@@ -237,9 +249,10 @@ def unknown_series(resource: Resource) -> list[Series]:
 def no_balance_text(*resources: Resource) -> str:
     """Return a sentence on why the first table with an unknown balance lacks it; "" if all are known."""
     for resource in filter(unknown_series, resources):
-        if resource.chain.gap is None:
+        missing_period = resource.chain.gap
+        if missing_period is None:
             return _("The opening balance is unknown, so the balance cannot be calculated.")
         return _("The ledger for {period} is missing, so the balance cannot be calculated.").format(
-            period=resource.chain.gap.title
+            period=missing_period.title
         )
     return ""

@@ -54,7 +54,8 @@ def _file_view(file: FileDiff) -> _FileView:
     changes = file.changes
     refusal = ""
     if changes.refusal is not None:
-        refusal = _("Not compared: {reason}").format(reason=refusal_text(changes.refusal, changes.unread))
+        unreadable_version = changes.unread
+        refusal = _("Not compared: {reason}").format(reason=refusal_text(changes.refusal, unreadable_version))
     status = " · ".join(filter(None, (file.subject.path, file_status(file))))
     tables = [_table_view(file, table) for table in changes.tables]
     if notes := tuple(file_notes(file)):
@@ -67,9 +68,12 @@ def _table_view(file: FileDiff, table: TableChange) -> _TableView:
 
     For a file that was added, the view has only the summary sentences.
     """
-    manual, names = table.entered, table.difference.columns.names
+    # These changes exclude derived cells, such as running balances.
+    manual = table.entered
+    names = table.difference.columns.names
+    later_periods_affected = file.followed_by
     lines = (
-        *table_summary(table, file.followed_by),
+        *table_summary(table, later_periods_affected),
         *column_lines(table.difference.columns),
         *renumbered_lines(manual.renumbered),
     )
@@ -83,10 +87,12 @@ def _table_view(file: FileDiff, table: TableChange) -> _TableView:
         _RowView(style, row_label(row, table.difference, table.schema), [cells[index] for index in used])
         for (row, style, _changed), cells in zip(rows, grid, strict=True)
     ]
-    columns = [translate_term(names[index], "1") for index in used]
+    # A column's name may also be a unit with a plural. The figure 1 selects the singular.
+    columns = [translate_term(names[index], figure="1") for index in used]
     return _TableView(translate_term(table.part), lines, columns, views)
 
 
 def _cells(row: RowAt, changed: Sequence[CellChange], names: Sequence[str]) -> list[tuple[str | None, str]]:
+    """Return a row's cells for ``_RowView``. ``glossed`` adds a term's translation: 现金 (Cash)."""
     changes = {cell.column: (glossed(cell.before), glossed(cell.after)) for cell in changed}
     return [changes.get(name, (None, glossed(row.cells[index]))) for index, name in enumerate(names)]

@@ -11,7 +11,7 @@ from typing import NoReturn
 
 # EX_SOFTWARE of sysexits.h.
 CRASHED = 70
-# Not from the catalogue, which may be what failed to load.
+# The notice is in both languages, because the translations may be what failed to load.
 _NOTICE = (
     "程序自己出了错，没有做完（退出码 70）。请把上面的英文原样报告；刚装过或升级过的，先重新安装。\n"
     "cunwu crashed and did not finish (exit code 70). Please report the traceback above.\n"

@@ -1,4 +1,8 @@
-"""Joins a YAML ledger's list of income and its list of expenses into one list with a column for the side."""
+"""Recognises the lists of income and of expenses in a YAML ledger, and marks each entry with its side.
+
+A side is either income (收入) or expense (支出). ``yaml_table`` uses these functions to join the two lists
+into one table.
+"""
 
 from __future__ import annotations
 
@@ -7,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from generator.read.formats.cells.amounts import read_amount
 from generator.read.formats.cells.meanings.matcher import MeaningWords
 
+# The words for each side, such as "revenue" and 开支. They are listed in side_list.yaml.
 _SIDES = MeaningWords("side_list")
 _EXPENSE = "支出"
 
@@ -45,5 +50,8 @@ def is_unclear(entry: Mapping[str, str], list_key: str) -> bool:
 
 
 def _side_of(text: str) -> str | None:
+    """Return the side if ``text`` names it and nothing else, as "expense_items" does; otherwise None."""
     words = text.replace("_", " ")
-    return _SIDES.value_of(_SIDES.find(words)) if _SIDES.is_all_of(words) else None
+    if not _SIDES.is_all_of(words):
+        return None
+    return _SIDES.value_of(_SIDES.find(words))

@@ -1,7 +1,9 @@
 """An answer to a villager's question: a fact with its scope, date and doubts.
 
 ``Answer`` is a named tuple for speed, because each village creates and copies hundreds of them.
-Code that prints any form of the fact must also print its ``remarks``.
+
+The fact has several forms. ``in_short`` and ``without_names`` include the ``remarks``. Code that prints
+any other form must print the remarks itself; the type cannot enforce this.
 """
 
 from __future__ import annotations
@@ -86,8 +88,19 @@ class SearchTerms(NamedTuple):
 
 
 class Answer(NamedTuple):
-    """The records' answer to one question, in the language of the page."""
+    """The records' answer to one question, in the language of the page.
 
+    Only the fields up to ``url`` are required. For example, an answer about debts might have:
+
+        asked     ("How much does the village owe?",)
+        sentence  "At the end of June 2026, the village owed ¥80,000."
+        span      "At the end of June 2026"
+        value     Decimal(80000), which a card prints in large type below its ``heading``
+        lines     one for each creditor
+        details   ("Others owed the village ¥5,000.",)
+    """
+
+    # The name of the disclosure item whose records give the answer, such as "debts".
     item: str
     # Unique within the item.
     name: str
@@ -110,7 +123,8 @@ class Answer(NamedTuple):
     # The parts of the answer, such as the largest payments, and their title.
     lines_title: str = ""
     lines: tuple[AnswerLine, ...] = ()
-    # Every ``Doubt`` and ``Omission``, at most one note, and the newest balance's ``BalanceNotices``.
+    # The caveats: every ``Doubt`` and ``Omission``, and at most one plain note. The newest balance also has
+    # notices about its ledger, such as that a month is missing (see ``balance_notices``).
     remarks: tuple[str, ...] = ()
     # If true, the lines stay out of pictures and shared texts.
     may_name_persons: bool = False
@@ -120,13 +134,17 @@ class Answer(NamedTuple):
     details: tuple[str, ...] = ()
     # Why a year is not compared with the one before. Search shows this when asked for the comparison.
     uncompared: str = ""
-    # The part of the sentence that a card prints. None means all of it, or nothing if there is a main figure.
+    # A shorter text that a card prints instead of the sentence. If there is none, a card with a main figure
+    # prints just the figure, and any other card prints the whole sentence.
     brief: str | None = None
-    # The page's rows repeat the lines, so the lines are only shared and spoken.
+    # Whether the page's table already shows the ``lines``. The page then hides them, but still uses them for
+    # the message to share and for reading aloud.
     is_listed: bool = False
-    # Each of the ``details`` that a schema declares, with its declaration.
+    # The ``details`` that were made from a sentence template in the item's schema, each with its template.
+    # The template tells other code which rows the sentence is about.
     declared: tuple[tuple[str, Sentence], ...] = ()
-    # The sentences that only recite the record below them. Its page shares and speaks them without printing.
+    # Those of ``sentence`` and ``details`` that only repeat what the record's page shows anyway. The page
+    # hides them, but still uses them for the message to share and for reading aloud.
     recited: tuple[str, ...] = ()
     # The one of the ``details`` that compares a year with the year before.
     compared: str = ""
@@ -165,5 +183,8 @@ class Answer(NamedTuple):
 
     @property
     def in_short(self) -> str:
-        """Return the sentence with its further figures and its note, where there is no room for lines."""
+        """Return the sentence, the details and the remarks as one text.
+
+        This is the longest text form. It is short only compared with a card, which also lists the ``lines``.
+        """
         return reduce(join_sentences, self.remarks, self.with_details)

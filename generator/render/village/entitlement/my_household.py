@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from generator.core.values.site import File
 from generator.render.data.village_data import VillageData
+from generator.render.parts.pagination import VILLAGE_KINDS
 from generator.render.village.entitlement.calculator import calculator_script, content_asset
 
 
@@ -21,7 +22,7 @@ class MyHousehold(NamedTuple):
 
 @cache
 def household_script() -> File:
-    """Return the script that stores a household's numbers and shows its payments."""
+    """Return the script that stores a household's shares, ages and land area, and shows its payments."""
     return content_asset("assets/my_household.js")
 
 
@@ -34,7 +35,7 @@ def household_styles() -> File:
 def my_household(village_data: VillageData) -> MyHousehold | None:
     """Return the view for a village or community; an office has no households."""
     village = village_data.village
-    if village.kind not in ("village", "community"):
+    if village.kind not in VILLAGE_KINDS:
         return None
     return MyHousehold(
         f"cunwuHousehold {village.slug}",
