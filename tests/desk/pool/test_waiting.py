@@ -91,7 +91,7 @@ def test_a_waiting_submission_shows_progress_and_then_its_result_once(office: Of
     review = clerk.follow(result_of(clerk, waiting))
 
     assert "已提交" in review.text
-    assert result_of(clerk, second_click).onward == "/"
+    assert "这一份已经交了，或者丢弃了" in clerk.follow(result_of(clerk, second_click)).text
     assert "这一步的结果无法显示" in clerk.get(ticket_url(waiting)).text
     decision = {"passphrase": PASSWORD, "act": "return", "reason": "缺凭证号"}
     assert office.supervisor.post(review.onward, decision).status == 302
