@@ -149,7 +149,7 @@ def _add_queries(folder: Path, open_tables: _OpenTables, config: CountyConfig, l
     queries = _QUERIES / ENGLISH if config.settings.language == ENGLISH else _QUERIES
     for query in sorted(queries.glob("*.sql")):
         # The queries compare amounts in fen, of which 100 make a yuan.
-        text = query.read_text(encoding="utf-8").replace("@large_expense@", str(int(large_expense * 100)))
+        text = query.read_text(encoding="utf-8").replace("@line@", str(int(large_expense * 100)))
         text = text.replace("@least@", str(int(lines.round_sum * 100)))
         (folder / query.name).write_bytes(text.encode())
     for name in _QUERIED_ITEMS:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import tracemalloc
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 from random import Random
@@ -68,12 +69,12 @@ def followed(commits: list[Commit], place: str) -> Timeline:
         passed: dict[str, dict[str, None]] = {}
         for brought_commit in brought:
             for change in brought_commit.changes:
-                sources.setdefault(change.path, brought_commit._replace(changes=()))
+                sources.setdefault(change.path, replace(brought_commit, changes=()))
                 if change.blob:
                     passed.setdefault(change.path, {})[change.blob] = None
         for change in commit.changes:
             source = sources.get(change.path) or sources.get(change.former)
-            bare_commit, blobs = commit._replace(changes=()), passed_by(change, passed)
+            bare_commit, blobs = replace(commit, changes=()), passed_by(change, passed)
             add_version(
                 chains, change, FileVersion(change.path, change.blob, bare_commit, source, latest, blobs)
             )

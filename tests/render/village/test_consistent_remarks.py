@@ -156,7 +156,7 @@ def expected_in(place: str, planted: Planted) -> list[tuple[str, str]]:
     """Return the figure, the date and the doubt as ``place`` must print them."""
     figure = planted.figure
     if place in ("feed", "item's feed", "description"):
-        figure = planted.variants.nameless or figure
+        figure = planted.nameless or figure
     if place == "poster":
         figure = planted.posted or figure
     # The county and the township give the day up to which the books reach.
