@@ -210,7 +210,7 @@ def _entries() -> dict[str, Entry]:
         Entry("bank", OCTOBER, 7, "Gate hung by Marlow Pruitt", "Repairs and upkeep", False, 930),
         Entry("bank", OCTOBER, 10, "Travel advance", f"内部往来-{DEBTOR}", False, 1570),
         Entry("cash", OCTOBER, 13, "Tea urn", "Meetings and study", False, 263),
-        Entry("cash", OCTOBER, 16, "Printer paper", "Office costs", False, 194),
+        Entry("cash", OCTOBER, 16, "Toner cartridge", "Office costs", False, 194),
         Entry("first group", OCTOBER, 19, "Bamboo sold", "Operating income", True, 1845),
         Entry("first group", OCTOBER, 21, "Street lamps", "Public welfare", False, 726),
         Entry(NAMED_BOOK, OCTOBER, 22, "Gravel laid by Tobiah Renner", "Construction", False, 1115),
