@@ -87,6 +87,16 @@ def test_import_prints_the_line_and_does_not_doubt_a_balance_that_the_sheet_conf
     assert "结余是算出来的" not in report
 
 
+def test_import_says_why_a_balance_is_unknown_with_one_full_stop(county: NewCounty):
+    county.write(AUGUST, LEDGER)
+    october = county.write("../账.csv", "日期,摘要,收入,支出\n2026-10-03,换路灯,,30\n")
+
+    printed = county.run("--lang", "en", "import", october, "--village", "柳树村", "--item", "finance")
+
+    assert "so the balance cannot be calculated." in printed
+    assert ".." not in printed
+
+
 def test_the_page_of_an_import_does_not_deny_the_closing_balance_of_the_sheet(county: NewCounty):
     county.import_ledger(LEDGER + CLOSING)
     county.run("build", "--workers", "1")

@@ -37,6 +37,8 @@ class Reading(NamedTuple):
     stays_public: bool = False
     # A sentence on the file's encoding, if the author must check it.
     encoding_note: str = ""
+    # A sentence on why a balance is unknown. It has its own full stop, so it is printed last.
+    no_balance_note: str = ""
 
     @property
     def unmapped(self) -> str:
@@ -45,7 +47,9 @@ class Reading(NamedTuple):
 
     @property
     def sentence(self) -> str:
-        """Return the figures, and whether the file confirms the closing balance."""
+        """Return the figures, and whether the file confirms the closing balance or why there is none."""
+        if self.no_balance_note:
+            return self.figures + _(". ") + self.no_balance_note
         if self.is_closing_written is None:
             return self.figures
         if self.is_closing_written:

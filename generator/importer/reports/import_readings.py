@@ -69,6 +69,8 @@ def figure_lines(table: ImportedTable) -> Iterator[str]:
         if reading:
             sentences.append(reading.figures)
         sentences.append(table.verdict.status())
+        if reading and reading.no_balance_note:
+            sentences.append(reading.no_balance_note)
     elif reading:
         sentences.append(reading.sentence)
     yield "  " + one_line(join_texts(N_(". "), sentences))

@@ -28,8 +28,6 @@ def money_reading(title: str, summary: LedgerSummary) -> Reading:
         names = [totals.entity] if len(summary.accounts) > 1 else []
         equations.append(_named(names, _equation(totals, summary)))
     figures = join_texts(N_("; "), equations)
-    if why := no_balance_text(summary.resource):
-        figures += _(". ") + why
     has_closing = all(totals.closing is not None for totals in summary.accounts)
     is_compared = has_closing and summary.resource.item.is_ledger
     return Reading(
@@ -37,6 +35,7 @@ def money_reading(title: str, summary: LedgerSummary) -> Reading:
         title,
         figures,
         is_closing_written=summary.is_closing_written if is_compared else None,
+        no_balance_note=no_balance_text(summary.resource),
         earnings=tuple(_earnings(summary)),
         accounts=tuple(_account_equations(summary)),
         unmapped_words=tuple(_unmapped_words(summary)),
