@@ -11,7 +11,7 @@ from generator.importer.account.cell_dispositions import (
     classify_cells,
     without_disposition,
 )
-from generator.importer.staging.verdict import GivenFigure, Witness
+from generator.importer.staging.verdict import GivenFigure, TableSums, Witness
 from generator.read.formats.cells.grid import Grid, text_cell
 from generator.read.formats.cells.row_words import Role
 from generator.read.grids.cell_findings import FindingFactory
@@ -544,3 +544,9 @@ def test_running_balances_without_an_opening_confirm_every_entry_but_the_first(l
     (table,) = report.placed
     assert table.verdict.status().startswith(status)
     assert not table.is_proved
+
+
+def test_a_difference_of_less_than_a_fen_is_not_rounded_away():
+    sums = TableSums((), Decimal("100.004"), given=GivenFigure(Decimal(100), reason="尾差"))
+
+    assert "0.004" in sums.outstanding()

@@ -5,6 +5,7 @@ from __future__ import annotations
 from flask import Blueprint, Response, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as AnyResponse
 
+from generator.check.figures import money
 from generator.core.config.county_language import county_language, in_county_language
 from generator.core.language import _, for_user
 from generator.core.values.period import read_stem
@@ -36,7 +37,6 @@ from generator.desk.web.form_input import (
 )
 from generator.desk.web.reader_language import flash
 from generator.importer.staging.stored_rows import as_sheet
-from generator.importer.staging.verdict import money
 from generator.read.folders.standing_files import stored_records
 from generator.read.formats.ocr.reader import ocr_problem, use_models
 from generator.render.parts.qr_code import qr_svg

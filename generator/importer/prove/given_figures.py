@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from generator.check.figures import money
 from generator.core.config.county_language import county_language
 from generator.core.language import _, join_statements
 from generator.core.values.batch_name import BatchKind
@@ -16,7 +17,7 @@ from generator.core.values.finding import Finding, Place
 from generator.importer.import_results import ImportedTable
 from generator.importer.staging.import_target import ImportState
 from generator.importer.staging.register_entry import DraftRegisterLine
-from generator.importer.staging.verdict import GivenFigure, TableSums, Witness, money
+from generator.importer.staging.verdict import GivenFigure, TableSums, Witness
 from generator.read.folders.find_files import LEDGER
 from generator.read.grids.cell_findings import CellFinding
 

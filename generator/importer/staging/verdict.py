@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from enum import StrEnum
 
+from generator.check.figures import money
 from generator.core.language import N_, _, join_list, join_texts, translate_message, translate_term
 
 
@@ -176,8 +177,3 @@ class TableVerdict:
         yield from filter(None, (sums.outstanding() for sums in self.tallies))
         yield from filter(None, [self.categories_note()])
         yield self.status()
-
-
-def money(amount: Decimal) -> str:
-    """Return an amount as a clerk writes it: 43,210.80."""
-    return f"{amount:,.2f}"

@@ -14,6 +14,7 @@ from flask import redirect, render_template, request, url_for
 from werkzeug.datastructures import MultiDict
 from werkzeug.wrappers import Response
 
+from generator.check.figures import money
 from generator.core.language import N_, _, join_texts, pgettext, translate_message, translate_term
 from generator.core.language.translate import desk_term
 from generator.desk.pages.views.row_choices import answer_titles
@@ -21,7 +22,6 @@ from generator.desk.stores.uploads import EditConflictError, TableHints, Upload
 from generator.desk.web.app_context import AppContext
 from generator.desk.web.form_stamp import Stamp
 from generator.desk.web.typed_cells import with_typed_cells
-from generator.importer.staging.verdict import money
 from generator.read.grids.cell_findings import HIDDEN
 
 Form = Mapping[str, str]

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
+from generator.check.figures import money
 from generator.core.language import N_, _, join_texts, translate_term
 from generator.core.language.translate import ngettext
 from generator.desk.stores.import_cache import FIGURE_DIFFERS, OUTSIDE, ImportedUpload
@@ -18,7 +19,7 @@ from generator.importer.import_results import ImportedTable
 from generator.importer.prove.given_figures import names_of
 from generator.importer.recognise.last_balances import series_columns
 from generator.importer.staging.import_target import ImportState
-from generator.importer.staging.verdict import TableSums, money
+from generator.importer.staging.verdict import TableSums
 from generator.read.formats.cells.grid import BLANK, Grid
 from generator.read.grids.row_data.row_records import Record
 

@@ -13,6 +13,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
+from generator.check.figures import money
 from generator.core.language import _, join_texts, npgettext, translate_term
 from generator.core.values.book_kinds import AccountKind, account_kind
 from generator.desk.pages.views.proof_view import SumsView, proof_of
@@ -20,7 +21,7 @@ from generator.desk.pages.views.row_choices import row_of
 from generator.desk.stores.import_cache import ImportedUpload
 from generator.importer.import_results import ImportedTable
 from generator.importer.recognise.last_balances import series_columns
-from generator.importer.staging.verdict import TableSums, Witness, money
+from generator.importer.staging.verdict import TableSums, Witness
 from generator.read.formats.cells.row_words import Role
 from generator.read.grids.cell_findings import SkippedCells
 from generator.read.grids.row_data.row_records import Record

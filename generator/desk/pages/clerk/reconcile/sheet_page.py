@@ -11,6 +11,7 @@ from decimal import Decimal
 
 from flask import render_template, request
 
+from generator.check.figures import money
 from generator.core.language import _
 from generator.desk.pages.clerk.reconcile.comparison import AccountComparison, comparisons_of, opening_gaps
 from generator.desk.pages.clerk.reconcile.questions import QuestionTopic, SheetQuestion, questions_of
@@ -42,7 +43,6 @@ from generator.importer.import_results import ImportedTable
 from generator.importer.recognise.identity.sheet_wording import CONFIRMATION
 from generator.importer.recognise.identity.welfare_rows import NAMES, SHOWING
 from generator.importer.staging.import_target import ImportState
-from generator.importer.staging.verdict import money
 from generator.importer.write.whole_lists import DROPPING, ONLY_ONCE
 
 _LARGEST_NUMBER = 2_000_000

@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import combinations
 
+from generator.check.figures import money
 from generator.core.language import _, join_list, join_texts, pgettext
 from generator.core.values.table import ZERO
 from generator.desk.pages.board.entries import Button
@@ -29,7 +30,6 @@ from generator.desk.stores.month_checks import BankState, MonthCheck
 from generator.desk.stores.uploads import Upload
 from generator.desk.web.app_context import AppContext, current_context
 from generator.importer.recognise.bank_statements import may_share_account, share_most_payments
-from generator.importer.staging.verdict import money
 from generator.read.formats.cells.row_words import Role, answer_word
 
 

@@ -13,6 +13,7 @@ from werkzeug.wrappers import Response
 from generator.audit.bank.reconcile import reconciliations
 from generator.audit.bank.sheets import sheets_of
 from generator.check.bank_marks.lines import BankError, Override
+from generator.check.figures import money
 from generator.core.language import for_user, join_list, with_label
 from generator.core.language.translate import _, ngettext
 from generator.core.values.period import Period
@@ -30,7 +31,6 @@ from generator.desk.submission_service import GitRefusedError
 from generator.desk.web.app_context import AppContext, current_context
 from generator.desk.web.form_input import BadFormError, text_field, uploads_of
 from generator.desk.web.reader_language import flash
-from generator.importer.staging.verdict import money
 from generator.read.folders.find_files import LEDGER
 
 packet = Blueprint("packet", __name__)

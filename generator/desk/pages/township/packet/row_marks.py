@@ -11,12 +11,13 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 
+from generator.check.figures import money
 from generator.core.language import _
 from generator.core.values.table import ZERO
 from generator.desk.pages.clerk.reconcile.comparison import ComparedLine, comparisons_of
 from generator.desk.pages.township.packet.village_month import DraftLedger, VillageMonth
 from generator.desk.stores.month_checks import BankCheck, BankState, Figures
-from generator.importer.staging.verdict import Witness, money
+from generator.importer.staging.verdict import Witness
 
 
 @dataclass(frozen=True, slots=True)

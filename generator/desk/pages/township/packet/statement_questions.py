@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from generator.check.bank_marks.bank_ledger import book_title
 from generator.check.bank_marks.lines import Override
+from generator.check.figures import money
 from generator.core.language.translate import N_, _, ngettext, translate_message
 from generator.desk.pages.board.entries import Button
 from generator.desk.pages.township.packet.row_question import (
@@ -17,7 +18,6 @@ from generator.desk.pages.township.packet.row_question import (
 from generator.desk.pages.township.packet.village_month import VillageMonth
 from generator.desk.stores.month_checks import BankCheck, BankState, Refusal
 from generator.desk.stores.packet_store import WaitingStatement
-from generator.importer.staging.verdict import money
 from generator.render.parts.number_text import month_day
 
 _CONFIRMATIONS = {
