@@ -133,8 +133,6 @@ class SigningRules(NamedTuple):
 
     # Whether every new entry of the publication log must be signed.
     requires_signatures: bool = False
-    # Whether the commits that are pushed must be signed.
-    requires_signed_commits: bool = False
     # Whether a second person's key must sign off what reaches the main branch.
     requires_sign_off: bool = False
 
@@ -272,7 +270,6 @@ def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = 
         asking=asking_of(section.section("asking"), contacts),
         signing=SigningRules(
             requires_signatures=is_required(section, "log_signatures"),
-            requires_signed_commits=is_required(section, "commit_signatures"),
             requires_sign_off=is_required(section, "sign_off"),
         ),
         requires_register=is_required(section, "register", "required"),
@@ -285,6 +282,8 @@ def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = 
         words=county_words(section),
         demo_receipts=root / "site_config" / "demo_receipts" if section.flag("demo") else None,
     )
+    # Only the permissions use this setting. Reading it here checks its value, and makes its key known.
+    is_required(section, "commit_signatures")
     county.close()
     section.close()
     _require_plausible(section, county, settings)
