@@ -17,7 +17,7 @@ from generator.check.reports.finding_text import line_with_file
 from generator.commands.arguments import resolve_village
 from generator.commands.common_options import effective_date, root_option
 from generator.commands.terminal import say
-from generator.compare.changes.later_changes import ClosingKind, LaterChange
+from generator.compare.changes.later_changes import LaterChange
 from generator.core.language import N_, _, for_user, join_list, ngettext
 from generator.core.language.report_lines import lines_text
 from generator.core.system.atomic_write import write_atomic
@@ -107,7 +107,7 @@ def _change_text(change: LaterChange) -> str:
 def _has_consent(changes: Sequence[LaterChange], *, is_confirmed: bool) -> bool:
     """Say which closing balances would be replaced, and return whether the clerk agrees.
 
-    A script cannot be asked. It may update running balances, but any other closing balance needs ``--yes``.
+    A script cannot be asked, so it needs ``--yes``.
     """
     replaced = [change for change in changes if change.closing is not None]
     if not replaced:
@@ -120,6 +120,6 @@ def _has_consent(changes: Sequence[LaterChange], *, is_confirmed: bool) -> bool:
     say(text.format(titles=titles))
     if is_confirmed:
         return True
-    if sys.stdin.isatty():
-        return click.confirm(for_user(_("Do they agree with the passbook?")))
-    return all(change.closing is ClosingKind.RUNNING for change in replaced)
+    if not sys.stdin.isatty():
+        return False
+    return click.confirm(for_user(_("Do they agree with the passbook?")))

@@ -129,7 +129,7 @@ def test_a_committed_correction_is_carried_once(books: Books):
     books.correct()
     books.publish("2026-04-02", "更正")
 
-    assert "已结转 2 张表" in books.carry()
+    assert "已结转 2 张表" in books.carry("--yes")
     assert books.needing_reason() == []
     assert books.carry() == "没有要结转的\n"
 
@@ -203,8 +203,9 @@ def test_a_statement_follows_the_one_before_unless_its_own_closing_is_wrong(book
     [
         FEBRUARY + ",本月结余,{closing},\n",
         "日期,摘要,收入,支出,余额\n2026-02-01,上月结转,,,{opening}\n" + LONE,
+        BALANCES,
     ],
-    ids=["row", "last-entry"],
+    ids=["row", "last-entry", "running"],
 )
 def test_a_stated_closing_is_kept_without_consent(books: Books, form: str):
     books.month(2).write_bytes(form.format(**OLD).encode())
@@ -218,11 +219,11 @@ def test_a_stated_closing_is_kept_without_consent(books: Books, form: str):
     assert books.month(3).read_bytes() == MARCH.format(**OLD).encode()
 
 
-def test_a_script_carries_running_balances_and_is_told_to_compare_the_last(books: Books):
+def test_a_script_that_consents_is_still_told_to_compare_the_last_running_balance(books: Books):
     books.month(2).write_bytes(BALANCES.format(**OLD).encode())
     books.correct()
 
-    assert "存折" in books.carry()
+    assert "存折" in books.carry("--yes")
     assert books.month(2).read_bytes() == BALANCES.format(**NEW).encode()
 
 

@@ -98,7 +98,7 @@ def _correct_july(recorder: Recorder) -> None:
     recorder.edit(_JULY, r"\b300(\.00)?,52500(\.00)?", "350,52450")
     recorder.edit(f"{VILLAGE}/village_rules/2026.yaml", "on a lead", "on a lead on roads")
     recorder.run("cunwu check", (0, 1), note="before carry")
-    recorder.run("cunwu carry oakfield")
+    recorder.run("cunwu carry oakfield --yes")
     recorder.run("cunwu register oakfield finance 2026-07 --correction 'The invoice was for 350'")
     recorder.commit("Correct the toner\n\nReason: The invoice was for 350")
 
