@@ -212,7 +212,8 @@ def _decide_state(table: ImportedTable, kept_findings: Sequence[CellFinding], ru
         else:
             table.hold(part)
     elif (
-        options.replaces
+        # A list that loses rows may be a further payment, for which --replace is the wrong advice.
+        (options.replaces or draft.item.is_private)
         and not options.has_own_files
         and (lost := lost_rows(table, options.confirmed.values))
     ):

@@ -65,7 +65,7 @@ def test_the_leaver_and_joiner_are_named_on_request_even_after_expiry(county):
 
 
 def test_two_versions_are_compared_by_the_private_commits(county):
-    county.hand_in(allowances(2, "一组,向某乙,100,100", "二组,白某丁,100,100"))
+    county.hand_in(allowances(2, "一组,向某乙,100,100", "二组,白某丁,100,100"), "--replace")
 
     printed = county.run("diff", "HEAD~1..HEAD", "../county-private", "--names")
 

@@ -64,10 +64,11 @@ def test_a_conflict_quotes_both_schemes_with_their_spaces(county: NewCounty):
 )
 def test_a_suggested_answer_works_when_it_is_pasted_into_a_shell(county: NewCounty, second, code):
     display(county, PAID, "--slug", "farmland")
-    asked = display(county, second, "--slug", "farmland", code=int(code != "sheet-words-unread"))
+    correction = ("--slug", "farmland", "--replace")
+    asked = display(county, second, *correction, code=int(code != "sheet-words-unread"))
     (option,) = re.findall(rf"(--map \S+) \[{code}\]", asked)
 
-    output = display(county, second, "--slug", "farmland", *shlex.split(option))
+    output = display(county, second, *correction, *shlex.split(option))
 
     assert code not in output
 
@@ -89,10 +90,10 @@ def test_a_heading_is_mapped_to_an_english_column_name_and_remembered(county: Ne
     assert "Chen Bing,2" in stored.read_text("utf-8")
 
 
-def test_a_correction_needs_no_replace_and_names_its_columns_in_english(county: NewCounty):
+def test_a_correction_names_its_columns_in_english(county: NewCounty):
     display(county, PAID, "--slug", "farmland")
 
-    output = display(county, PAID.replace("Li Yi", "Li Er"), "--slug", "farmland")
+    output = display(county, PAID.replace("Li Yi", "Li Er"), "--slug", "farmland", "--replace")
 
     assert "~ 003: Head of household" in output
 
@@ -170,7 +171,7 @@ def test_a_list_stored_under_a_built_in_schemes_english_title_is_replaced(county
     for path in list(county.root.parent.glob("**/subsidy/2026Q3--elderly.*")):
         path.rename(path.with_name(path.name.replace("elderly", "old-age-allowance")))
 
-    display(county, PAID.replace("950", "960"), "--slug", "Old-age allowance")
+    display(county, PAID.replace("950", "960"), "--slug", "Old-age allowance", "--replace")
 
     (replaced,) = stored.parent.glob("*.csv")
     assert replaced.name == "2026Q3--old-age-allowance.csv"

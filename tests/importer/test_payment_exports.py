@@ -221,8 +221,9 @@ def test_a_list_of_an_earlier_release_is_corrected_at_its_own_address(county: Ne
     stem = f"2026Q3--{slug_of(name, {})}"
     stored = "编号,组,户主,数量,单位,标准,金额,备注\n001,,向某乙,,,,700.00,\n"
     county.write(f"../county-private/content/qingxi/liushu/subsidy/{stem}.csv", stored)
+    export = f"柳树村补贴发放表;姓名,补贴项目,金额;田某甲,高龄津贴,50;向某乙,{name},760"
 
-    take(county, f"柳树村补贴发放表;姓名,补贴项目,金额;田某甲,高龄津贴,50;向某乙,{name},760", *QUARTER)
+    take(county, export, *QUARTER, "--replace")
 
     assert totals(county, "*/*") == {stem: 760, "2026Q3--elderly": 50}
 
@@ -299,9 +300,9 @@ def test_last_month_s_title_replaces_no_list_unless_the_period_is_given(county: 
     take(county, elderly("7月", "姓名,发放日期,金额;田某甲,2026-07-10,50"))
     stale = elderly("7月", "姓名,发放日期,金额;田某甲,2026-08-10,60")
 
-    assert take(county, stale, code=1) == ["sheet-batch-dates"]
+    assert take(county, stale, "--replace", code=1) == ["sheet-batch-dates"]
     assert totals(county) == {"2026-07--elderly": 50}
-    take(county, stale, "--period", "2026-07")
+    take(county, stale, "--period", "2026-07", "--replace")
     assert totals(county) == {"2026-07--elderly": 60}
     assert take(county, stale) == []
 
@@ -324,4 +325,4 @@ def test_a_further_payment_without_a_label_is_told_how_to_get_one(county: NewCou
 
 def test_the_word_for_a_correction_is_understood_if_there_is_a_list_to_correct(county: NewCounty):
     assert take(county, elderly("7月", kind="更正")) == ["sheet-words-unread"]
-    assert take(county, elderly("7月", ROWS.replace("50", "60"), "更正")) == []
+    assert take(county, elderly("7月", ROWS.replace("50", "60"), "更正"), "--replace") == []

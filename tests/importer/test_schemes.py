@@ -114,7 +114,7 @@ def test_an_unknown_scheme_shows_names_only_once_the_county_lists_it(county: New
 
     assert ("春风补助" in before, "850" in before, "张大山" in before) == (True, True, False)
     assert "张大山" in site_text(county)
-    display(county, PAID.replace("350", "360"), name="春风补助")
+    display(county, PAID.replace("350", "360"), "--replace", name="春风补助")
     assert len(lists(county)) == 1
 
 

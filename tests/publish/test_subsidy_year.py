@@ -51,7 +51,7 @@ class HostedCounty(SubsidyCounty):
         if step.is_unmerged:
             self.public.git("switch", "--create", "waiting")
         for batches in step.exports:
-            self.hand_in(export_text(batches), "--until", str(step.last_day))
+            self.hand_in(export_text(batches), "--replace", "--until", str(step.last_day))
         if step.is_unmerged:
             self.run("sync")
             self.public.git("switch", "main")

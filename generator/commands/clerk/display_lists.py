@@ -59,7 +59,7 @@ def display_lists(
         )
     require_private_root(config)
     identities = {printable(name): _identity_of(path, run) for path, name in names.items()}
-    options = replace(run.options, files=identities, replaces=True, writes=False)
+    options = replace(run.options, files=identities, writes=False)
     sources = ((name, read_bytes(str(path), name)) for path, name in names.items())
     report = import_tables(sources, config, options, run.as_of, run.county)
     if other := next((table.draft.item for table in report.placed if not table.draft.item.is_private), None):

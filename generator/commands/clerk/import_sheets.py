@@ -256,10 +256,7 @@ keep_option = click.option(
     "--replace",
     "replaces",
     is_flag=True,
-    help=N_(
-        "Replace the existing record if it differs. "
-        "With --display, a list is replaced without this option, unless cunwu asks for it"
-    ),
+    help=N_("Replace the existing record if it differs"),
 )
 @click.option(
     "--display",

@@ -61,7 +61,7 @@ def plan_displays(
         package = read_package(table.draft.village)
         if not replaces:
             _require_no_twin(table, package)
-            _require_same_list(table, package)
+            _require_not_expired(table, package)
         if statement := _statement(table, package, config, today, until):
             path = register_path(draft, config)
             empty = empty_register(config.catalogue.register.schema, config.settings.language)
@@ -90,8 +90,9 @@ def _require_no_twin(table: ImportedTable, package: Package) -> None:
             raise StatementError(text.format(path=other.path))
 
 
-def _require_same_list(table: ImportedTable, package: Package) -> None:
-    draft, changes = table.draft, table.target.difference
+def _require_not_expired(table: ImportedTable, package: Package) -> None:
+    """Raise StatementError where a list was deleted after its display, so that nothing shows what differs."""
+    draft = table.draft
     if any(
         resource.stem == draft.stem and resource.private_list.is_forgotten
         for resource in package.of_item(draft.item.name)
@@ -100,14 +101,6 @@ def _require_same_list(table: ImportedTable, package: Package) -> None:
             _(
                 "This list has been displayed before, but the earlier version is no longer available "
                 "for comparison. If this is a correction, add --replace"
-            )
-        )
-    is_unnamed = draft.item.schemes and not draft.slug
-    if is_unnamed and len(changes.added) + len(changes.changed) == len(draft.records):
-        raise StatementError(
-            _(
-                "This period already has a list, with no rows in common with this one. "
-                "If this is a correction, add --replace; if it is for another scheme, add --slug CODE"
             )
         )
 

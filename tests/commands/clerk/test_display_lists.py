@@ -79,10 +79,28 @@ def test_only_a_changed_list_changes_its_seal_and_the_days_stay(county: NewCount
     display(county, LIST)
     county.commit()
 
-    display(county, text, day="2026-10-05")
+    display(county, text, "--replace", day="2026-10-05")
 
     assert county.git("ls-files", "-om").split() == changed
     assert int(private(county).git("rev-list", "--count", "HEAD")) == 2 + len(changed)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [LIST, f"{LIST}3,王小川,一组,耕地地力保护补贴,4,100,400\n"],
+    ids=["household dropped", "other amount"],
+)
+def test_a_stored_list_is_not_replaced_unasked(county: NewCounty, text: str):
+    display(county, f"{LIST}3,王小川,一组,耕地地力保护补贴,2,100,200\n")
+    county.commit()
+    (stored,) = private(county).root.rglob("*.csv")
+    before = stored.read_bytes()
+
+    printed = display(county, text, day="2026-10-05", code=1)
+
+    assert "sheet-differs" in printed
+    assert stored.read_bytes() == before
+    assert county.git("ls-files", "-om").split() == [FILE]
 
 
 def test_a_list_is_displayed_again_only_when_asked(county: NewCounty):
