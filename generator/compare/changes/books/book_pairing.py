@@ -106,6 +106,7 @@ class BookPairing:
             ("book", day, *money),
             (day, lead),
             ("file", day, *money),
+            (day, *money),
             ("book", day),
         ):
             if pairing.old and pairing.new and None not in compared:
