@@ -172,9 +172,8 @@ class _Regrouping:
         self._names = tuple(column.name for column in self._schema.fields)
         self._pairing = BookPairing(read_books(old), read_books(new), self._schema)
         self._edits = {key: _Edits() for key in new}
-        # By book, the change of its entries' sum, and the file that reports the change.
-        self._moved: defaultdict[BookName, Decimal] = defaultdict(Decimal)
-        self._reported_in: dict[BookName, str] = {}
+        # By book and then by file, how much the edits that the file reports changed the book's balance.
+        self._moved: defaultdict[BookName, dict[str, Decimal]] = defaultdict(dict)
         # By old file, the new files that have its entries, and the number of unchanged entries.
         self._successors: defaultdict[str, set[str]] = defaultdict(set)
         self._refiled: defaultdict[str, int] = defaultdict(int)
@@ -241,16 +240,16 @@ class _Regrouping:
                 self._add_continued(old, pairing.new[pairing.books[name]])
                 continue
             first = old.opening_row or old.entries[0]
-            file = self._reported_in.get(name) or self._home_of(first)
+            file = next(iter(self._moved[name]), None) or self._home_of(first)
             self._link(first.file, file)
             if old.opening_row and old.opening:
                 self._edits[file].removed.append(self._row(old.opening_row))
-            self._add_effect(old.name, file, -(old.opening or ZERO), is_gone=True)
+            self._add_effects(old.name, file, -(old.opening or ZERO), is_gone=True)
         for name, new in pairing.new.items():
             if name not in pairing.books.values():
                 if new.opening_row and new.opening:
                     self._edits[new.files[0]].added.append(self._row(new.opening_row))
-                self._add_effect(new.name, new.files[0], new.opening or ZERO, is_new=True)
+                self._add_effects(new.name, new.files[0], new.opening or ZERO, is_new=True)
 
     def _add_continued(self, old: FiledBook, new: FiledBook) -> None:
         file = new.files[0]
@@ -261,14 +260,12 @@ class _Regrouping:
         cell = None
         if old.opening_row and new.opening_row and not opening:
             edits.kept.append(RowChange(self._row(old.opening_row), self._row(new.opening_row), ()))
-        if not opening:
-            file = self._reported_in.get(new.name.identity, file)
         elif old.opening_row and new.opening_row and old.period.start == new.period.start:
             column = self._schema.ledger_columns.balance
             typed = CellChange(column, old.opening_row.cells[column], new.opening_row.cells[column])
             edits.openings.append(RowChange(self._row(old.opening_row), self._row(new.opening_row), (typed,)))
             cell = (column, new.opening_row.line)
-        self._add_effect(new.name, file, opening, cell=cell)
+        self._add_effects(new.name, file, opening, cell=cell)
 
     def _renamings(self, old: FiledBook, new: FiledBook) -> Iterator[Meaning]:
         was = old.name
@@ -301,7 +298,7 @@ class _Regrouping:
             change -= earlier if old.period.overlaps(new.period) else ZERO
         return change
 
-    def _add_effect(
+    def _add_effects(
         self,
         name: BookName,
         file: str,
@@ -311,7 +308,12 @@ class _Regrouping:
         is_gone: bool = False,
         cell: tuple[str, int] | None = None,
     ) -> None:
-        closing = opening + self._moved[name.identity]
+        """Report a book's changed ``opening`` balance for ``file``, and each edit's effect beside the edit.
+
+        A balance that changed in a file without the edit would count as a mistake of its own.
+        """
+        moved = self._moved[name.identity]
+        closing = opening + moved.get(file, ZERO)
         if opening or closing:
             effect = BalanceChange(
                 series=name.label,
@@ -323,13 +325,16 @@ class _Regrouping:
                 cell=cell,
             )
             self._edits[file].effects.append(effect)
+        for other_file, amount in moved.items():
+            if other_file != file and amount:
+                self._edits[other_file].effects.append(BalanceChange(name.label, self._unit, ZERO, amount))
 
     def _later_name(self, old: BookRow) -> BookName:
         return self._pairing.books.get(old.book.identity, old.book.identity)
 
     def _count(self, book: BookName, amount: Decimal, file: str) -> None:
-        self._moved[book] += amount
-        self._reported_in.setdefault(book, file)
+        moved = self._moved[book]
+        moved[file] = moved.get(file, ZERO) + amount
 
     def _link(self, old: str, new: str) -> None:
         if old != new:
