@@ -66,6 +66,9 @@ MIXTURES = {
     "a redated list has a new amount": [["redate_list", "change_listed_amount"]],
     "a stored sub-account moves in a split": [["move_to_other_account", "split_by_date", "change_amount"]],
     "a book with a new owner has a new amount": [["rename_owners_file", "change_amount_in_named_file"]],
+    "a group's file goes after another's came": [["split_by_owner"], ["withdraw_ledger"]],
+    "a group's file goes as another's comes": [["split_by_owner", "withdraw_ledger"]],
+    "a group's file is renamed as another's comes": [["split_by_owner", "rename_owners_file"]],
 }
 CARRIED_MIXTURES = {
     "an entry moves to another month": [["move_to_other_month"]],

@@ -163,7 +163,7 @@ def _former_paths(
     stayed = old_paths.difference(moved.values())
     kept = {path: was[key] for key, path in now.items() if was.get(key) in stayed} | moved
     arrived = (path for path in now.values() if path not in kept)
-    return kept | renamed_books(stayed.difference(kept.values()), arrived)
+    return kept | renamed_books(stayed.difference(kept.values()), arrived, kept.values())
 
 
 def _record_files(snapshot: Snapshot, shown: ShownFiles, earlier: Container[str] = ()) -> dict[str, str]:

@@ -7,7 +7,7 @@ The "spellings" of a record are the different file names that it may have, such 
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from itertools import groupby, pairwise
@@ -17,7 +17,7 @@ from typing import NamedTuple
 from generator.core.git.git_log import Commit, FileChange
 from generator.core.git.queries import LastCommits, known_folder_of
 from generator.core.git.trailers import NO_TRAILERS, Trailers
-from generator.read.folders.stored_files import book_key, name_rank, possible_paths, record_key
+from generator.read.folders.stored_files import book_key, possible_paths, record_key, renamed_books
 
 # A renamed file counts as the same file from this similarity on, in percent.
 _SAME_FILE = 90
@@ -232,16 +232,17 @@ def join_spellings(chains: dict[str, list[FileVersion]], paths: Iterable[str], c
         chain[-1] = replace(chain[-1], passed=(*chain[-1].passed, *blobs))
 
 
-def with_book_renames(changes: Sequence[FileChange], chains: Container[str]) -> Sequence[FileChange]:
+def with_book_renames(
+    changes: Sequence[FileChange], chains: Mapping[str, Sequence[FileVersion]]
+) -> Sequence[FileChange]:
     """Return one commit's ``changes``, with a rename for each file whose name gains, loses or changes a book.
 
     Git reports a deletion and additions if the file was also split or edited. The file that is published
-    under the old one's name continues its history. ``chains`` are the paths that have a history already.
+    under the old one's name continues its history. ``chains`` are the files' histories before the commit.
     """
     departures = {}
     for change in changes:
-        is_respelt = change.former and record_key(change.former) == record_key(change.path)
-        if is_respelt or not change.blob:
+        if _is_renamed_within_period(change) or not change.blob:
             departures[change.former or change.path] = change
     if not departures:
         return changes
@@ -250,23 +251,30 @@ def with_book_renames(changes: Sequence[FileChange], chains: Container[str]) -> 
         is_new_path = change.blob and change.path not in chains
         if is_new_path and (not change.former or change.former in departures):
             arrivals[change.path] = change
+    # ``join_spellings`` follows a file that keeps its book, such as one that is converted to YAML.
+    kept_books = set(map(book_key, departures)).intersection(map(book_key, arrivals))
+    deleted = {path for path in departures if book_key(path) not in kept_books}
+    added = {path for path in arrivals if book_key(path) not in kept_books}
+    kept = (path for path, chain in chains.items() if chain[-1].blob and path not in deleted)
     revised = {change.path: change for change in changes}
-    gone = sorted(departures, key=name_rank)
-    for path in sorted(arrivals, key=name_rank):
-        same_record = [former for former in gone if record_key(former) == record_key(path)]
-        gone = [former for former in gone if former not in same_record]
-        # ``join_spellings`` follows a file that keeps its book.
-        if not same_record or any(book_key(former) == book_key(path) for former in same_record):
-            continue
-        departure = departures[same_record[0]]
+    for change in changes:
+        if change.former in deleted and change.path in added:
+            # Git found the contents similar, which is enough for two books of one period.
+            revised[change.path] = FileChange(change.path, change.blob, change.former, 100)
+    for path, former in renamed_books(deleted, added, kept).items():
+        departure = departures[former]
         if departure.blob:
             revised[departure.path] = FileChange(departure.path, departure.blob)
         else:
             del revised[departure.path]
         if displaced := revised[path].former:
             revised[displaced] = FileChange(displaced, "")
-        revised[path] = FileChange(path, arrivals[path].blob, same_record[0], 100)
+        revised[path] = FileChange(path, arrivals[path].blob, former, 100)
     return list(revised.values())
+
+
+def _is_renamed_within_period(change: FileChange) -> bool:
+    return bool(change.former) and record_key(change.former) == record_key(change.path)
 
 
 def move_village(chains: dict[str, list[FileVersion]], old: str, new: str, commit: Commit) -> None:

@@ -197,13 +197,33 @@ def name_rank(path: str, usual_format: str = "csv") -> tuple[object, ...]:
     return has_own_slug, is_of_group, is_second_format, bool(book), *unusual, len(name), name
 
 
-def renamed_books(deleted: Iterable[str], added: Iterable[str]) -> dict[str, str]:
-    """Map each of the ``added`` paths to the ``deleted`` one that it continues, if any.
+def renamed_books(deleted: Iterable[str], added: Iterable[str], kept: Iterable[str]) -> dict[str, str]:
+    """Map each of the ``added`` paths to the ``deleted`` one that it continues by its name alone, if any.
 
-    A period's file stays the same record if its name gains, loses or changes a book.
+    A period's main file is published under the period's name, so it stays the same record if its name gains,
+    loses or changes a book. A further file does not: if Group 2's file goes and Group 1's comes, only their
+    contents can show that they are one book. ``kept`` are the files that exist both before and after.
     """
-    left = {record_key(path): path for path in sorted(deleted)}
-    return {path: left.pop(record_key(path)) for path in added if record_key(path) in left}
+    old_files = _main_files(deleted)
+    new_files = _main_files(added)
+    periods = old_files.keys() & new_files.keys()
+    if not periods:
+        return {}
+    kept_files = _main_files(path for path in kept if record_key(path) in periods)
+    renamed = {}
+    for period in sorted(periods):
+        old = old_files[period]
+        if period not in kept_files or name_rank(old) < name_rank(kept_files[period]):
+            renamed[new_files[period]] = old
+    return renamed
+
+
+def _main_files(paths: Iterable[str]) -> dict[str, str]:
+    """Return the first of each period's files in the order of ``name_rank``, by ``record_key``."""
+    files: dict[str, list[str]] = {}
+    for path in paths:
+        files.setdefault(record_key(path), []).append(path)
+    return {key: min(period_files, key=name_rank) for key, period_files in files.items()}
 
 
 def stored_files(folder: Path, suffix: str = "", pattern: str = "*.*") -> list[Path]:

@@ -57,9 +57,10 @@ def test_mixed_edits_have_the_predicted_amount(config: CountyConfig, start: int)
     [
         (98, [["change_description"], ["move_to_other_account"], ["call_spending_a_loan"]]),
         (410, [["rename_account"], ["change_description"], ["move_to_other_account"]]),
+        (6283, [["move_to_other_owner"], ["change_description"]]),
     ],
 )
-def test_a_reworded_row_that_moves_to_another_account_counts_once(config: CountyConfig, seed: int, groups):
+def test_a_reworded_row_that_moves_to_another_book_counts_once(config: CountyConfig, seed: int, groups):
     assert list(disagreements(config, facts.first_village(), groups, seed)) == []
 
 
@@ -74,6 +75,29 @@ def test_a_reworded_row_that_moves_to_another_account_counts_once(config: County
 )
 def test_a_restated_balance_that_comes_or_goes_adds_nothing(config: CountyConfig, seed: int, groups):
     assert list(disagreements(config, facts.carrying_village(), groups, seed)) == []
+
+
+@pytest.mark.parametrize(
+    ("seed", "groups"),
+    [
+        (10550, [["change_description", "add_row", "split_by_date"]]),
+        (10771, [["change_opening_balance", "move_to_other_owner"]]),
+    ],
+    ids=["added to a second part", "moved from a part with a new opening balance"],
+)
+def test_an_entry_does_not_count_again_in_its_book_s_other_file(config: CountyConfig, seed: int, groups):
+    assert list(disagreements(config, facts.carrying_village(), groups, seed)) == []
+
+
+def test_a_group_s_new_file_does_not_continue_the_deleted_file_of_another_group(config: CountyConfig):
+    before = facts.first_village()
+    [commit] = commits_of([["withdraw_ledger", "split_by_owner"]])
+
+    states = SnapshotStates(snapshot(before), snapshot(commit.village), config).of_villages([VILLAGE])
+    changes = [change for pair in states for change in compare_village(*pair).records]
+
+    counted = [(Path(change.key).name, change.kind, change.amount) for change in changes if change.amount]
+    assert counted == [("2025-10 group 2.csv", "removed", 1115 + 2385)]
 
 
 def disagreements(config: CountyConfig, before: facts.Village, groups, seed: int) -> Iterator[str]:
