@@ -5,7 +5,7 @@ from __future__ import annotations
 import posixpath
 from collections.abc import Iterable, Sequence
 from enum import Enum, auto
-from functools import cached_property, partial
+from functools import cache, cached_property, partial
 from typing import NamedTuple
 
 from generator.core.config.engine_version import LOCK
@@ -85,6 +85,8 @@ class CountyLayout:
                 self._schemas.setdefault(item_name(path), []).append(SchemaFile(path, files))
         # A county in a subfolder comes before the one around it.
         self._counties.sort(key=lambda county: len(county.top), reverse=True)
+        # Finding an item's totals searches the text of every schema.
+        self.totals_schema = cache(self._totals_schema)
 
     def placement(self, path: str) -> Placement:
         """Return what the file at ``path`` is, judging by its path alone."""
@@ -106,7 +108,7 @@ class CountyLayout:
         """Return whether an item lists people."""
         return self._private_schema(item) is not None
 
-    def totals_schema(self, item: str) -> TableSchema | None:
+    def _totals_schema(self, item: str) -> TableSchema | None:
         """Return the columns of the totals that a list's folder also holds, for that folder or their own."""
         for host, versions in self._schemas.items():
             content = versions[-1].content

@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from enum import Enum, auto
-from functools import cache
+from functools import cache, lru_cache
 from typing import NamedTuple
 
 from generator.core.config.catalogue.forbidden_columns import is_money_heading, is_person_heading
@@ -163,6 +163,7 @@ class _ColumnFinder:
         return self._section
 
 
+@lru_cache(maxsize=1_024)
 def _excuses_names(heading: str) -> bool:
     """Return whether a heading is that of officers or of places."""
     if not heading or names_private_party(heading):

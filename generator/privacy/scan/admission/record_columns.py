@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from functools import cache
+from functools import cache, lru_cache
 from itertools import filterfalse
 
 from generator.core.config.catalogue.forbidden_columns import is_person_heading
@@ -121,7 +121,8 @@ def party_headings(lines: Sequence[FileLine], versions: Sequence[SchemaFile]) ->
     """Return the headings such as 收款人 (payee) that may have a person below them, except the item's own."""
     headings = []
     for index, line in enumerate(lines[:_HEAD_ROWS]):
-        if not line.is_table_row or any(map(read_amount, line.cells)):
+        # Amounts are usually in the last columns.
+        if not line.is_table_row or any(map(read_amount, reversed(line.cells))):
             continue
         for position, heading in enumerate(line.cells):
             if _is_party_heading(heading) and _may_have_person(lines[index + 1 :], heading, position):
@@ -130,6 +131,7 @@ def party_headings(lines: Sequence[FileLine], versions: Sequence[SchemaFile]) ->
     return [heading for heading in dict.fromkeys(headings) if heading_word(heading) not in schema_words]
 
 
+@lru_cache(maxsize=1_024)
 def _is_party_heading(text: str) -> bool:
     """Return whether a cell may head a column of private parties; 收款人： is a place to sign."""
     return len(text) < _LONGEST_HEADING and not text.endswith((":", "：")) and names_private_party(text)

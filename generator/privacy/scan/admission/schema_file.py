@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import Any
 
 from generator.core.config.config_reader import read_yaml_cached
@@ -18,6 +18,7 @@ from generator.read.formats.cells.party_headings import POLITICAL_PARTY
 from generator.read.formats.decode_text import decode_or_none
 
 _FIGURE_TYPES = ("date", "number", "integer")
+_MOST_HEADINGS = 1_024
 
 
 class SchemaFile:
@@ -27,6 +28,8 @@ class SchemaFile:
         self.content = files[path]
         self._path = path
         self._files = files
+        # Every record of an item asks about the same few headings.
+        self.field_called = lru_cache(maxsize=_MOST_HEADINGS)(self._field_called)
 
     @cached_property
     def written(self) -> Mapping[str, Any]:
@@ -93,7 +96,7 @@ class SchemaFile:
             return None
         return next((_field(field) for field in fields_of(self.written) if field.get("role") == role), None)
 
-    def field_called(self, heading: str) -> Field | None:
+    def _field_called(self, heading: str) -> Field | None:
         """Return the column that the reader takes a heading for."""
         # Most files have the columns' own names, and then no vocabulary needs to be parsed.
         for field in fields_of(self.written):
