@@ -16,6 +16,7 @@ from generator.admin.county.engine_lock import is_pinned, unpinned
 from generator.admin.county.template_files import NIGHTLY_WORKFLOW
 from generator.admin.health.mirror_health import examine_mirrors
 from generator.admin.health.server_health import Health
+from generator.admin.migrations.records_upgrade import RecordsUpgrade
 from generator.admin.migrations.upgrade_files import (
     FileAction,
     Upgrade,
@@ -24,7 +25,7 @@ from generator.admin.migrations.upgrade_files import (
     editor_steps,
     plan_upgrade,
 )
-from generator.admin.migrations.upgrade_records import RecordsUpgrade, plan_records, upgraded_config
+from generator.admin.migrations.upgrade_records import plan_records, upgraded_config
 from generator.check.reports.finding_json import masked
 from generator.check.reports.finding_text import line_with_file
 from generator.commands.common_options import county_here, effective_date
@@ -35,7 +36,6 @@ from generator.core.config.engine_version import engine_version
 from generator.core.language import N_, _, join_clauses, ngettext, translate_message
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.finding import SetupError
-from generator.importer.staging.shorten_records import shorten_county
 
 _TITLES = {
     FileAction.ADDED: N_("Added"),
@@ -284,6 +284,8 @@ def _record_lines(records: RecordsUpgrade) -> Iterator[str]:
 
 def _clear_derived_cells(folder: Path, *, applies: bool) -> None:
     """Empty the derived cells of all records, or only count the files that have any."""
+    from generator.importer.staging.shorten_records import shorten_county
+
     shortened = dict(shorten_county(load_config(folder)))
     if applies:
         for path, content in shortened.items():

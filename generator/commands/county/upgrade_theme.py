@@ -11,15 +11,12 @@ from pathlib import Path
 from queue import SimpleQueue
 
 from generator.admin.migrations.upgrade_files import FileAction, UpgradeStep
-from generator.audit.build_step.county_audit import AUDIT_STEP
 from generator.core.config.own_site.mkdocs_file import MkDocsFile
 from generator.core.config.own_site.own_files import follow_links
 from generator.core.config.setup_files import theme_folders
 from generator.core.language import _
 from generator.core.values.finding import SetupError
-from generator.publish.builder.build_county import run_build
 from generator.publish.builder.build_paths import BuildPaths
-from generator.publish.builder.posters.render_posters import try_poster_templates
 from generator.render.templating.county_theme import FAILURE_LOGGER, TEMPLATE_SUFFIXES, CountyTheme
 
 
@@ -41,6 +38,10 @@ def template_failures(root: Path, as_of: date) -> list[str]:
     """
     if not any(name.endswith(TEMPLATE_SUFFIXES) for theme in _themes(root) for name in theme.used):
         return []
+    # Most counties have no custom template, and the build is slow to import.
+    from generator.audit.build_step.county_audit import AUDIT_STEP
+    from generator.publish.builder.build_county import run_build
+
     records: SimpleQueue[logging.LogRecord] = SimpleQueue()
     handler = QueueHandler(records)
     logger = logging.getLogger(FAILURE_LOGGER)
@@ -64,6 +65,8 @@ def template_failures(root: Path, as_of: date) -> list[str]:
 
 
 def _poster_errors(root: Path, as_of: date) -> list[str]:
+    from generator.publish.builder.posters.render_posters import try_poster_templates
+
     try:
         try_poster_templates(root, as_of)
     except SetupError as error:

@@ -54,6 +54,11 @@ class BuildPaths:
         return self.states.parent / "flags" / "cache.sqlite"
 
     @property
+    def clean_records(self) -> Path:
+        """Return the file that identifies the records in which ``cunwu upgrade`` last found no people."""
+        return self.states.parent / "clean-records"
+
+    @property
     def posters(self) -> Path:
         """Return where posters are written unless another folder is named."""
         return self.states.parent / "posters"

@@ -90,14 +90,14 @@ def cached_config(
     timestamp could hide a further change. ``program`` is the program's state, if the caller has read it.
     """
     program = program or program_state(PACKAGE_FOLDER, before)
-    key = _config_key(root, before, program)
+    key = config_key(root, before, program)
     loaded = _config_in(cache, key)
     if loaded is None:
         with lazy_messages():  # cached warnings may later be printed in another language
             loaded = read_config(root, program)
         # Do not cache the result if the private content folder is missing (it may be back next time), or if a
         # file changed while it was being read.
-        if key and not loaded.config.settings.lists.is_missing and key == _config_key(root, before, program):
+        if key and not loaded.config.settings.lists.is_missing and key == config_key(root, before, program):
             _store(cache, _CONFIG, key, loaded)
     return loaded
 
@@ -138,7 +138,7 @@ def _last_built(root: Path, *, with_villages: bool) -> tuple[LoadedConfig | None
     loaded = None
     county = None
     with suppress(DamagedCacheError), open_database(path, program, read_only=True) as cache:
-        loaded = _config_in(cache, _config_key(root, before, program))
+        loaded = _config_in(cache, config_key(root, before, program))
         if loaded and with_villages:
             county = _load(cache, _VILLAGES, layout_digest(loaded, before), County)
     return loaded, county
@@ -205,7 +205,7 @@ def _config_in(cache: CacheDatabase, key: str) -> LoadedConfig | None:
     return loaded
 
 
-def _config_key(root: Path, before: int, program: ProgramState) -> str:
+def config_key(root: Path, before: int, program: ProgramState) -> str:
     """Return a digest of the stats of the configuration and of the program; "" if they are unreliable."""
     if not program.stats:
         return ""
@@ -213,13 +213,17 @@ def _config_key(root: Path, before: int, program: ProgramState) -> str:
     of_county = [root / name for name in SET_UP_PATHS]
     try:
         for path in (*of_county, *built_in_folders(root)):
-            if path.is_dir():
-                stats.append(tree_stats(str(path), before, depth=_DEEPEST, leave_out="__pycache__".__eq__))
-            else:
-                stats.append(file_stat_digest(str(path), before) if path.exists() else None)
+            stats.append(path_stats(path, before))
     except StatUnreliableError:
         return ""
     return digest(stats)
+
+
+def path_stats(path: Path, before: int) -> object:
+    """Return the stats of a file or of a folder's files, or None; raises StatUnreliableError."""
+    if path.is_dir():
+        return tree_stats(str(path), before, depth=_DEEPEST, leave_out="__pycache__".__eq__)
+    return file_stat_digest(str(path), before) if path.exists() else None
 
 
 @lru_cache

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.admin.migrations.upgrade_records import paths_to_review
+from generator.admin.migrations.published_records import paths_to_review
 from tests.support.counties import county_at, verdict_on, written
 
 RULES = "content/dong/xi/village_rules/2026.yaml"
