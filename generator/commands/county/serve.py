@@ -21,11 +21,12 @@ from generator.core.language import N_, _
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import SET_UP_PATHS
 from generator.publish.builder.build_county import BuildPaths, run_build
+from generator.publish.builder.jobs import manifest_path
 from generator.publish.steps.build_step import print_report
+from generator.render.mkdocs.built_county import BuiltCounty
 
 if TYPE_CHECKING:
     from generator.render.mkdocs.background_builds import PagesWritten
-    from generator.render.mkdocs.county_hook import BuiltCounty
 
 
 @click.command()
@@ -75,9 +76,6 @@ def build_preview(
     first_pages: PagesWritten | None = None,
 ) -> BuiltCounty:
     """Build the county at ``root`` and print the report; ``emptied`` is a folder that MkDocs has cleaned."""
-    from generator.publish.builder.jobs import manifest_path
-    from generator.render.mkdocs.county_hook import BuiltCounty
-
     started = time.monotonic()
     paths = BuildPaths.below(root)
     report = run_build(

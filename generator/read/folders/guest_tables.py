@@ -10,8 +10,6 @@ from collections.abc import Sequence
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem
-from generator.read.formats.decode_text import decode_or_none
-from generator.read.formats.yaml_table import as_csv
 
 _HEAD_CHARACTERS = 20_000
 # A column with one of these roles shows that each row is one payment or one person, not a sum.
@@ -28,8 +26,10 @@ def is_guest(content: bytes, host: DisclosureItem, guest: DisclosureItem) -> boo
         from generator.read.folders.totals_table import totals_rows
 
         return totals_rows(content, guest.schema) is not None
-    # Imported late, so that a file with the host item's usual header does not pay for loading it.
+    # Imported late, so that a file with the host item's usual header does not pay for loading them.
     from generator.read.formats.csv_layout import SEPARATORS, early_rows
+    from generator.read.formats.decode_text import decode_or_none
+    from generator.read.formats.yaml_table import as_csv
 
     head = as_csv(decode_or_none(content) or "")[:_HEAD_CHARACTERS]
     tables = (

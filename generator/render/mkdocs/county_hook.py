@@ -10,10 +10,10 @@ import logging
 import math
 import os
 import shutil
-from collections.abc import Callable, Iterator, Set
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
-from dataclasses import dataclass
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import jinja2
 from mkdocs.config.base import LegacyConfig
@@ -32,27 +32,12 @@ from generator.core.language import _, for_user
 from generator.core.values.finding import HaltError, SetupError
 from generator.core.values.manifest import NAME as MANIFEST
 from generator.render.feeds.sitemaps import PORTAL_SITEMAP, SITEMAP, sitemap_index
-from generator.render.mkdocs.mkdocs_hook import OneVillage
+from generator.render.mkdocs.built_county import BuiltCounty
+
+if TYPE_CHECKING:
+    from generator.render.mkdocs.mkdocs_hook import OneVillage
 
 _LOG = logging.getLogger("mkdocs.plugins.cunwu")
-
-
-@dataclass(frozen=True, slots=True)
-class BuiltCounty:
-    """What a build left: its public site, and the folders that it was built from.
-
-    ``slugs`` name all villages, ``unbuilt`` those that failed or were withheld. A build that ``is_blocked``
-    wrote nothing, because a file that belongs to no village holds personal data. ``warnings`` are those
-    of mkdocs.yml.
-    """
-
-    site: Path
-    sources: tuple[Path, ...]
-    has_errors: bool
-    is_blocked: bool
-    unbuilt: Set[str]
-    slugs: Set[str]
-    warnings: tuple[str, ...] = ()
 
 
 class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
@@ -100,7 +85,7 @@ class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
         return getattr(handler, "__self__", None) is self
 
     def _prepare(self, config: MkDocsConfig) -> None:
-        self._village = OneVillage() if os.environ.get("CUNWU_VILLAGE") else None
+        self._village = _chosen_village()
         config.nav = None
         if (name := Path(config.config_file_path).name) != FILE:
             _LOG.warning(
@@ -176,6 +161,16 @@ class CountyHook(BasePlugin[LegacyConfig]):  # type: ignore[no-untyped-call]
 
     def _run_build(self, config: MkDocsConfig) -> None:
         self._county = self._build(Path(config.config_file_path).parent, Path(config.site_dir))
+
+
+def _chosen_village() -> OneVillage | None:
+    """Return the hook of the village that CUNWU_VILLAGE names, or None for the whole county."""
+    if not os.environ.get("CUNWU_VILLAGE"):
+        return None
+    # This module loads all the readers and pages, which an unchanged county does not need.
+    from generator.render.mkdocs.mkdocs_hook import OneVillage
+
+    return OneVillage()
 
 
 @contextmanager
