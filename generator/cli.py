@@ -37,8 +37,9 @@ if _STANDBY and sys.argv[1:] != ["--stand-by"]:
 
     hand_over(_STANDBY)
 
-# Loaded modules live until the end, so frequent garbage collection would find nothing.
-gc.set_threshold(50_000)
+# Loaded modules live until the end, so frequent garbage collection would find nothing. A short command,
+# such as a commit's hook, ends before the first collection.
+gc.set_threshold(300_000)
 
 try:
     import click
