@@ -5,11 +5,9 @@ The "engine" is this program, cunwu. The "four subjects" are finance, subsidies,
 
 from __future__ import annotations
 
-import json
 import shutil
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
-from datetime import date
 from pathlib import Path
 from typing import NamedTuple
 
@@ -19,7 +17,8 @@ from generator.admin.county.engine_lock import EngineLock, lock_of
 from generator.admin.county.english_files import in_language
 from generator.admin.county.ignore_file import FILE as IGNORE_FILE
 from generator.admin.county.ignore_file import ignore_rules
-from generator.admin.county.init_answers import CountyAnswers, TownshipAnswer, VillageAnswer
+from generator.admin.county.init_answers import CountyAnswers
+from generator.admin.county.place_files import place_files, quoted
 from generator.admin.county.sample_history import replay_sample
 from generator.admin.county.template_files import (
     current_files,
@@ -28,7 +27,6 @@ from generator.admin.county.template_files import (
     shipped_catalogue,
     template_text,
 )
-from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.config.code_owners import code_owners
 from generator.core.config.county_language import county_language
 from generator.core.config.people import FILE as PEOPLE
@@ -42,7 +40,6 @@ from generator.core.language import N_, _, translate_message
 from generator.core.language.languages import ENGLISH, SOURCE
 from generator.core.language.translate import lazy_term
 from generator.core.values.finding import SetupError
-from generator.read.registers.publications_file import empty_register
 
 REQUIREMENTS = "ci/requirements.txt"
 INSTALLER = "ci/installer.txt"
@@ -113,11 +110,11 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
         files |= {f"content/{name}": content for name, content in locations.items()}
         values |= {"name": answers.name, "title": answers.title}
         settings = {
-            "name": _quoted(answers.name),
-            "title": _quoted(answers.title),
+            "name": quoted(answers.name),
+            "title": quoted(answers.title),
             "code": answers.code,
             "profile": answers.profile or '""',
-            "private": _quoted(private),
+            "private": quoted(private),
             "items": ", ".join(FIRST_ITEMS),
             "statutory_items": ", ".join(dict.fromkeys((*FIRST_ITEMS, *BASIC_ITEMS))),
             "categories": _categories_setting(engine.language),
@@ -129,42 +126,6 @@ def county_files(answers: CountyAnswers | None, engine: EngineVersion, private: 
     owners = code_owners(People(), "content", "github")
     files["CODEOWNERS"] = in_language("CODEOWNERS", owners, engine.language).encode()
     return dict(sorted(files.items()))
-
-
-def place_files(
-    townships: Sequence[TownshipAnswer],
-    villages: Sequence[VillageAnswer],
-    catalogue: Catalogue,
-    first_day: date | None = None,
-    language: str = SOURCE,
-    *,
-    added_on: date | None = None,
-) -> dict[str, bytes]:
-    """Return the first files of townships and villages, by their paths below the content folder.
-
-    The villages owe no period that begins before ``first_day``. Without it, ``added_on`` is the date on which
-    they join a county that began earlier.
-    """
-    since = ""
-    if first_day:
-        since = f'valid_from: "{first_day}"\n'
-    elif added_on:
-        since = f'added_on: "{added_on}"\n'
-    register = empty_register(catalogue.register.schema, language).decode()
-    files = {}
-    for township in townships:
-        text = f'name: {_quoted(township.name)}\ncode: "{township.code}"\ncontacts: []\n'
-        files[f"{township.folder}/township.yaml"] = text
-    for village in villages:
-        folder = f"{village.township}/{village.slug}"
-        name = village.name if village.name.isalpha() else _quoted(village.name)
-        households = f"households: {village.households}\n" if village.households else ""
-        files[f"{folder}/village.yaml"] = (
-            f"slug: {village.slug}\nname: {name}\ncode: {_quoted(village.code)}\n"
-            f"kind: {village.kind}\n{households}{since}contacts: []\n"
-        )
-        files[f"{folder}/publications.csv"] = register
-    return {path: text.encode() for path, text in files.items()}
 
 
 def require_empty(folder: Path) -> None:
@@ -264,7 +225,3 @@ def _fill_template(name: str, values: Mapping[str, str], language: str) -> bytes
     for key, value in values.items():
         text = text.replace(f"@{key}@", value)
     return text.encode()
-
-
-def _quoted(text: str) -> str:
-    return json.dumps(text, ensure_ascii=False)

@@ -12,7 +12,7 @@ from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from generator.admin.county.engine_lock import requirement_for, requirement_line, sha256
-from generator.core.system.program_files import program_files
+from generator.core.system.program_files import file_content, program_files
 
 _FOLDER = "ci"
 # The default level takes over twice as long and saves only 7%.
@@ -45,16 +45,18 @@ def carried_wheels(root: Path, requirement: str) -> list[Path]:
 
 def _packed(version: str) -> CarriedWheel:
     """Pack the running program; the same files give the same bytes."""
-    files = {name: path.read_bytes() for name, path in program_files().items()}
+    files = {name: file_content(path) for name, path in program_files().items()}
+    record = _record(files)
     if "+" not in version:  # without a suffix, pip would treat two states of a checkout as one version
-        version += f"+c{sha256(_record(files))[:10]}"
+        version += f"+c{sha256(record)[:10]}"
     package = distribution("cunwu")
     about = f"cunwu-{version}.dist-info"
     facts = re.sub(r"(?m)^Version: .*", f"Version: {version}", package.read_text("METADATA") or "", count=1)
-    files |= {f"{about}/METADATA": facts.encode(), f"{about}/WHEEL": _WHEEL}
+    metadata = {f"{about}/METADATA": facts.encode(), f"{about}/WHEEL": _WHEEL}
     for name in ("entry_points.txt", "licenses/LICENSE"):
-        files[f"{about}/{name}"] = (package.read_text(name) or "").encode()
-    files[f"{about}/RECORD"] = _record(files) + f"{about}/RECORD,,\n".encode()
+        metadata[f"{about}/{name}"] = (package.read_text(name) or "").encode()
+    files |= metadata
+    files[f"{about}/RECORD"] = record + _record(metadata) + f"{about}/RECORD,,\n".encode()
     with ZipFile(packed := io.BytesIO(), "w") as archive:
         for name, content in files.items():
             archive.writestr(ZipInfo(name), content, ZIP_DEFLATED, _ZIP_LEVEL)

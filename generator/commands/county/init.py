@@ -10,6 +10,7 @@ from pathlib import Path
 import click
 
 from generator.admin.county.create_repository import (
+    FIRST_ITEMS,
     SETTINGS,
     EngineVersion,
     county_files,
@@ -28,12 +29,12 @@ from generator.admin.county.init_answers import (
     township_answer,
 )
 from generator.admin.county.plan_villages import listed_county, plan_villages
-from generator.admin.county.template_files import HOSTS
+from generator.admin.county.template_files import HOSTS, shipped_catalogue
 from generator.admin.county.village_list import read_village_list
 from generator.commands.common_options import CLOCK, DateParam
 from generator.commands.county.new_village import villages_option
 from generator.commands.terminal import say, warn
-from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.county_config import load_config
 from generator.core.config.county_language import county_language
 from generator.core.config.engine_version import engine_version
 from generator.core.config.people import FILE as PEOPLE
@@ -174,19 +175,12 @@ def init(
         with county_language(folder, language_in(files[SETTINGS])):
             message = _("Create the public repository of {county}").format(county=answers.name)
         commit = create_repository(folder, files, message)
-    config = load_config(folder)
-    county = walk_county(config)
     log_step(f"git {commit}, cunwu {installed}")
-    item_count = len(config.kept_items())
-    township_count = ngettext("{count} township", "{count} townships", len(county.townships)).format(
-        count=len(county.townships)
-    )
-    created = ngettext(
-        "Created {folder} with {count} item and {townships}",
-        "Created {folder} with {count} items and {townships}",
-        item_count,
-    )
-    say(created.format(folder=folder, count=item_count, townships=township_count), "green")
+    if answers is None:
+        config = load_config(folder)
+        _print_created(folder, len(config.kept_items()), len(walk_county(config).townships))
+    else:
+        _print_created(folder, len(FIRST_ITEMS), len(answers.townships))
     if answers is not None and answers.villages:
         text = ngettext(
             "Created {count} village or community from the list, with slugs based on the pinyin names",
@@ -201,7 +195,7 @@ def init(
     if warning := missing_hooks_warning(folder):
         warn(warning)
     if answers is not None:
-        _print_required_items(config)
+        _print_required_items()
     if answers is None and not sample:
         say(
             _(
@@ -316,8 +310,19 @@ def _setting_path(path: Path, folder: Path) -> str:
     return f"../{path.relative_to(folder.parent).as_posix()}" if beside else path.as_posix()
 
 
-def _print_required_items(config: CountyConfig) -> None:
-    titles = (config.catalogue.versions[name][-1].shown_title for name in config.settings.items)
+def _print_created(folder: Path, item_count: int, township_count: int) -> None:
+    townships = ngettext("{count} township", "{count} townships", township_count).format(count=township_count)
+    created = ngettext(
+        "Created {folder} with {count} item and {townships}",
+        "Created {folder} with {count} items and {townships}",
+        item_count,
+    )
+    say(created.format(folder=folder, count=item_count, townships=townships), "green")
+
+
+def _print_required_items() -> None:
+    versions = shipped_catalogue(FIRST_ITEMS).versions
+    titles = (versions[name][-1].shown_title for name in FIRST_ITEMS)
     text = _("These items are due: {items}. {file} shows how to add the other statutory items.")
     say(text.format(items=join_texts(N_(", "), titles), file=SETTINGS))
 

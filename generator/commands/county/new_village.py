@@ -8,8 +8,8 @@ from pathlib import Path
 
 import click
 
-from generator.admin.county.create_repository import place_files
 from generator.admin.county.init_answers import FOLDER, AnswerError, VillageAnswer
+from generator.admin.county.place_files import place_files
 from generator.admin.county.plan_villages import VillagePlan, name_problem, plan_additions
 from generator.admin.county.village_list import read_village_list
 from generator.commands.arguments import resolve_township

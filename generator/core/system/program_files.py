@@ -31,22 +31,30 @@ _NEEDED = (
 
 
 @cache
-def program_files() -> Mapping[str, Path]:
-    """Return the path of each file that the program needs to run."""
-    package_files = {_PACKAGE + name: path for name, path in files_below(PACKAGE_FOLDER, ("",)).items()}
-    package_files |= files_below(PACKAGE_FOLDER.parent, _API)
-    shipped = {_SHIPPED + name: path for name, path in files_below(SHIPPED_FOLDER, _NEEDED).items()}
-    return {name: path for name, path in package_files.items() if not name.startswith(_SHIPPED)} | shipped
+def program_files() -> Mapping[str, str]:
+    """Return the path of each file that the program needs to run, as text, which is faster than a Path."""
+    top = PACKAGE_FOLDER.parent
+    paths = {}
+    for part in (_PACKAGE, *_API):
+        for name in file_names(top, part):
+            if not name.startswith(_SHIPPED):
+                paths[name] = f"{top}/{name}"
+    for part in _NEEDED:
+        for name in file_names(SHIPPED_FOLDER, part):
+            paths[_SHIPPED + name] = f"{SHIPPED_FOLDER}/{name}"
+    return paths
 
 
 def is_program_file(name: str, content: bytes) -> bool:
     """Return whether ``content`` is, byte for byte, the running program's own file of that name."""
     path = program_files().get(name) if name.startswith((_PACKAGE, *_API)) else None
-    if path is None:
-        return False
-    # A wheel has thousands of members, and FileIO opens a file with fewer system calls.
+    return path is not None and file_content(path) == content
+
+
+def file_content(path: str) -> bytes:
+    """Return the bytes of a file. The program has thousands, and FileIO needs the fewest system calls."""
     with FileIO(path) as file:
-        return file.read() == content
+        return file.readall()
 
 
 def files_below(folder: Path, names: tuple[str, ...]) -> dict[str, Path]:
@@ -60,8 +68,8 @@ def files_digest(base: Path, names: Iterable[str], left_out: Container[str] = ()
     files = (file for top_folder in names for file in file_names(base, top_folder))
     for name in sorted(file for file in files if file not in left_out):
         # Strings are faster than Path objects, and the package has more than a thousand files.
-        with FileIO(f"{base}/{name}") as file:
-            digest.update(os.fsencode(name) + b"\0" + hashlib.sha256(file.read()).digest())
+        content = file_content(f"{base}/{name}")
+        digest.update(os.fsencode(name) + b"\0" + hashlib.sha256(content).digest())
     return digest.digest()
 
 

@@ -5,12 +5,12 @@ from __future__ import annotations
 import base64
 import hashlib
 
-from generator.core.system.program_files import program_files
+from generator.core.system.program_files import file_content, program_files
 from generator.privacy.extractors.own_wheel import without_program_files
 
 NAME = "generator/cli.py"
 RECORD = "cunwu-1.dist-info/RECORD"
-CONTENT = program_files()[NAME].read_bytes()
+CONTENT = file_content(program_files()[NAME])
 DIGEST = base64.urlsafe_b64encode(hashlib.sha256(CONTENT).digest()).rstrip(b"=").decode()
 LINE = f'"{NAME}",sha256={DIGEST},{len(CONTENT)}'
 

@@ -8,8 +8,8 @@ from flask import Blueprint, Response, redirect, render_template, request, url_f
 from werkzeug.exceptions import NotFound
 from werkzeug.wrappers import Response as AnyResponse
 
-from generator.admin.county.create_repository import place_files
 from generator.admin.county.init_answers import AnswerError, VillageAnswer
+from generator.admin.county.place_files import place_files
 from generator.admin.county.plan_villages import plan_village
 from generator.core.config.people import EVERYWHERE, folders_without_permission
 from generator.core.language import _, for_user
