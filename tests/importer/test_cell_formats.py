@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 import xlwt
+from openpyxl.formatting.rule import CellIsRule, FormulaRule
 from openpyxl.styles import Font
 
 from tests.support.importer.making import repacked, text, xls, xlsx, zipped
@@ -24,6 +25,8 @@ SIGNS = ("sheet-red-negative", "sheet-red-figure", "sheet-reversal-positive")
 ODS_STYLES = """<office:automatic-styles xmlns:number="urn:oasis:names:tc:opendocument:xmlns:datastyle:1.0">
 <style:style style:name="font" style:family="table-cell">
 <style:text-properties fo:color="#c9211e"/></style:style>
+<style:style style:name="Red_20_ink" style:display-name="Red ink" style:family="table-cell">
+<style:text-properties fo:color="#cc0000"/></style:style>
 <number:number-style style:name="N1P0"><number:number/></number:number-style>
 <number:number-style style:name="N1"><style:text-properties fo:color="#ff0000"/>
 <style:map style:condition="value()&gt;=0" style:apply-style-name="N1P0"/></number:number-style>
@@ -65,8 +68,9 @@ def old_red(rows: list[list[Any]], style: Any) -> bytes:
     return xls(rows, after=lambda book: book.get_sheet(0).write(3, 3, 200, style))
 
 
-def open_red(rows: list[list[Any]], marks: dict[int, str]) -> bytes:
-    content = ods_document(rows, marks=marks).replace(b"<office:automatic-styles>", ODS_STYLES.encode())
+def open_red(rows: list[list[Any]], marks: dict[int, str], more: str = "") -> bytes:
+    document = ods_document(rows, marks=marks, more=more)
+    content = document.replace(b"<office:automatic-styles>", ODS_STYLES.encode())
     return zipped({"mimetype": MIME, "content.xml": content})
 
 
@@ -115,6 +119,42 @@ def test_the_sheets_arithmetic_settles_red_ink_or_the_doubt_is_reported(rows, ce
     reading = read(red(rows, *cells))
 
     assert (values(reading, "支出")[-1], signs(reading)) == (amount, expected_signs)
+
+
+RED_IF_MARKED = FormulaRule(formula=['RIGHT($B3,1)="*"'], font=Font(color="FF9C0006"))
+
+
+@pytest.mark.parametrize(
+    ("rows", "cells", "rule", "expected_signs"),
+    [
+        (ledger("付砂石款*"), "A3:E99", RED_IF_MARKED, ["D:sheet-red-figure"]),
+        (ledger("退还押金"), "B3 D4", RED_IF_MARKED, ["D:sheet-red-figure"]),
+        (ledger("付砂石款*"), "E3:E99", RED_IF_MARKED, []),
+        (ledger("付砂石款*", (5000, 4800)), "D4", RED_IF_MARKED, []),
+        ([*ledger("付砂石款*"), ["合计", None, None, 1800]], "A3:E99", RED_IF_MARKED, []),
+        (ledger("付砂石款"), "D3:D99", CellIsRule("lessThan", ["0"], font=Font(color="FFFF0000")), []),
+        (ledger("付砂石款*"), "D3:D99", FormulaRule(formula=["$D3>0"], font=Font(color="FF0000FF")), []),
+    ],
+    ids=["rows", "refund", "other column", "by balance", "by total", "negatives only", "blue"],
+)
+def test_amounts_that_a_rule_may_show_red_are_doubted_once_unless_proved(rows, cells, rule, expected_signs):
+    reading = read(xlsx(rows, after=lambda book: book.active.conditional_formatting.add(cells, rule)))
+
+    assert (values(reading, "支出"), signs(reading)) == (["1600.00", "200.00"], expected_signs)
+
+
+@pytest.mark.parametrize(
+    ("condition", "expected_signs"), [("formula-is([.$F3]=1)", ["D:sheet-red-figure"]), ("&lt;0", [])]
+)
+def test_a_red_rule_of_libreoffice_is_treated_alike(condition, expected_signs):
+    space = 'xmlns:calcext="urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1.0"'
+    rule = (
+        f'<calcext:conditional-format {space} calcext:target-range-address="Sheet1.D3:Sheet1.D9">'
+        f'<calcext:condition calcext:apply-style-name="Red ink" calcext:value="{condition}"/>'
+        "</calcext:conditional-format>"
+    )
+
+    assert signs(read(open_red(ledger("付砂石款"), {}, more=rule))) == expected_signs
 
 
 def with_results(content: bytes, result: bytes, *, is_marked: bool) -> bytes:

@@ -427,7 +427,9 @@ CELL_MEANINGS: dict[str, Wording] = {
         example="账.xlsx D5「支出」",
     ),
     "sheet-red-figure": Wording(
-        N_("This figure is red and may be a reversal; it was read as positive"),
+        N_(
+            "A figure here is red, or conditional formatting may make it red. It may be a reversal, but was read as positive"
+        ),
         N_(
             "Write a reversal or refund as a negative number, such as -200.00; if the red is only for emphasis, leave it"
         ),

@@ -138,6 +138,9 @@ class Grid:
     formulas: Mapping[tuple[int, int], str] = field(default_factory=dict)
     # Cells that their font or their number format shows in red.
     red: frozenset[tuple[int, int]] = frozenset()
+    # The ranges that a conditional format may show in red, by a formula that is not evaluated. A rule on
+    # a cell's own value is left out, because its colour says nothing that the figure does not.
+    red_by_rule: tuple[str, ...] = ()
     # Cells that the clerk edited.
     typed: frozenset[tuple[int, int]] = frozenset()
     # Cells whose style moves their text to the right.
@@ -154,6 +157,10 @@ class Grid:
     def is_text_file(self) -> bool:
         """Return whether the grid came from a text file, whose cells have no types or formats."""
         return bool(self.widths)
+
+    def may_be_red(self, row: int, column: int) -> bool:
+        """Return whether a conditional format may show a cell in red."""
+        return any(_is_in_range(row, column, cells) for cells in self.red_by_rule)
 
     def with_cells(self, changed: Mapping[tuple[int, int], Cell]) -> Grid:
         """Return the sheet with other cells in the places (row, column) of ``changed``."""
@@ -178,6 +185,7 @@ class SheetDetails:
     struck: set[tuple[int, int]] = field(default_factory=set)
     unseen: set[tuple[int, int]] = field(default_factory=set)
     struck_by_rule: list[str] = field(default_factory=list)
+    red_by_rule: list[str] = field(default_factory=list)
     cells: int = 0
     height: int = field(default=0, init=False)
     width: int = field(default=0, init=False)
@@ -217,6 +225,7 @@ class SheetDetails:
             struck=frozenset(self.struck),
             unseen=frozenset(self.unseen),
             struck_by_rule=tuple(self.struck_by_rule),
+            red_by_rule=tuple(dict.fromkeys(self.red_by_rule)),
         )
 
 
@@ -317,6 +326,16 @@ def parse_cell_name(name: str) -> tuple[int, int] | None:
     for letter in match[1]:
         column = column * 26 + ord(letter) - ord("A") + 1
     return int(match[2]) - 1, column - 1
+
+
+def _is_in_range(row: int, column: int, cells: str) -> bool:
+    """Return whether a cell is in a range such as A3:K40, or is the single cell that ``cells`` names."""
+    first, _colon, last = cells.partition(":")
+    start = parse_cell_name(first)
+    end = parse_cell_name(last or first)
+    if start is None or end is None:
+        return False
+    return start[0] <= row <= end[0] and start[1] <= column <= end[1]
 
 
 def cell_name(row: int | None, column: int | None) -> str:

@@ -140,14 +140,22 @@ class _OdsReader:
         elif name == "conditional-format":
             self._range = qualified.get(f"{_EXTENSION}target-range-address", "")
         elif name == "condition":
-            if self._styles.is_struck(qualified.get(f"{_EXTENSION}apply-style-name", "")):
-                self._sheets[-1].struck_by_rule.append(_SHEET_NAME.sub("", self._range))
+            self._note_rule(qualified)
         elif name == "null-date":
             self._counts_from_1904 = attributes.get("date-value", "").startswith("1904")
         else:
             self._colours.start(name, attributes)
             if not self._colours.is_in_number_style:
                 self._styles.start(name, attributes)
+
+    def _note_rule(self, qualified: dict[str, str]) -> None:
+        style = qualified.get(f"{_EXTENSION}apply-style-name", "")
+        cells = _SHEET_NAME.sub("", self._range)
+        if self._styles.is_struck(style):
+            self._sheets[-1].struck_by_rule.append(cells)
+        is_formula = qualified.get(f"{_EXTENSION}value", "").startswith("formula-is(")
+        if is_formula and self._colours.is_red_in_rule(style):
+            self._sheets[-1].red_by_rule += cells.split()
 
     def _count_last_sheet(self) -> None:
         if self._sheets:

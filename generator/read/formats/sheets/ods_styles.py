@@ -25,6 +25,7 @@ class OdsColours:
         self._is_red_by_style: dict[tuple[bool, str], bool] = {}
         self._parents: dict[str, str] = {}
         self._formats: dict[str, str] = {}
+        self._names_by_display_name: dict[str, str] = {}
         self._conditional_styles: dict[str, list[tuple[str, Decimal, str]]] = {}
         # Whether the style being read is a number style, and its name.
         self._current: tuple[bool, str] | None = None
@@ -44,11 +45,16 @@ class OdsColours:
             if self._current:
                 self._parents[style] = attributes.get("parent-style-name", "")
                 self._formats[style] = attributes.get("data-style-name", "")
+                self._names_by_display_name[attributes.get("display-name", style)] = style
         elif self._current and name == "text-properties" and "color" in attributes:
             self._is_red_by_style[self._current] = is_red_colour(attributes["color"])
         elif self._current and name == "map" and (rule := _CONDITION.match(attributes.get("condition", ""))):
             part = (rule[1].replace("!=", "<>"), Decimal(rule[2]), attributes.get("apply-style-name", ""))
             self._conditional_styles.setdefault(self._current[1], []).append(part)
+
+    def is_red_in_rule(self, display_name: str) -> bool:
+        """Return whether a conditional format's style, which has the name that its author sees, is red."""
+        return self.is_red(self._names_by_display_name.get(display_name, display_name), None)
 
     def is_red(self, style: str, number: Decimal | None) -> bool:
         """Return whether a cell of ``style`` that holds ``number`` is red; a format's colour comes first."""

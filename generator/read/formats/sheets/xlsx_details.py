@@ -99,6 +99,7 @@ class _SheetReader:
         self._size = size
         self._styles = dict(enumerate(styles.cells))
         self._struck_rules = styles.struck_rules
+        self._red_rules = styles.red_rules
         self._style = _PLAIN
         self._is_struck = False
         self._range = ""
@@ -149,8 +150,15 @@ class _SheetReader:
             self._sheet.hides_zeros = attributes.get("showZeros") in ("0", "false")
         elif name == "conditionalFormatting":
             self._range = attributes.get("sqref", "")
-        elif name == "cfRule" and attributes.get("dxfId") in self._struck_rules:
+        elif name == "cfRule":
+            self._note_rule(attributes)
+
+    def _note_rule(self, attributes: dict[str, str]) -> None:
+        style = attributes.get("dxfId")
+        if style in self._struck_rules:
             self._sheet.struck_by_rule.append(self._range)
+        if style in self._red_rules and attributes.get("type") == "expression":
+            self._sheet.red_by_rule += self._range.split()
 
     def _enter(self, depth: int) -> None:
         self._depth += 1

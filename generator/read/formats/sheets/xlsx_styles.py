@@ -41,7 +41,7 @@ class CellStyle:
 
 
 class Styles:
-    """Gathers the styles of cells, and which conditional formats strike out."""
+    """Gathers the styles of cells, and which conditional formats strike out or are red."""
 
     def __init__(self) -> None:
         self._codes = dict(_BUILT_IN)
@@ -52,6 +52,7 @@ class Styles:
         self._path: list[str] = []
         self.cells: list[CellStyle] = []
         self.struck_rules: set[str] = set()
+        self.red_rules: set[str] = set()
         self._rules = 0
 
     def start(self, name: str, attributes: dict[str, str]) -> None:
@@ -74,6 +75,8 @@ class Styles:
             self._filled.append(False)
         elif name == "strike" and is_on(attributes) and "dxf" in path:
             self.struck_rules.add(str(self._rules - 1))
+        elif path[-3:] == ["dxf", "font", "color"] and _is_red(attributes):
+            self.red_rules.add(str(self._rules - 1))
         elif path[-3:-1] == ["fonts", "font"]:
             self._struck[-1] |= name == "strike" and is_on(attributes)
             self._white[-1] |= name == "color" and _is_white(attributes)

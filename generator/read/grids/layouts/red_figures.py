@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from itertools import pairwise
@@ -56,6 +56,10 @@ def read_red_figures(reading: TableReading) -> Iterator[CellFinding]:
                 yield reading.reporter.finding(code, row, column.index, under=column.field.name)
                 if code == "sheet-red-negative":
                     changed[row, column.index] = _negated(reading.filled.rows[row][column.index])
+            if _may_hide_reversal(reading.filled, reading.table.rows, block, column):
+                yield reading.reporter.finding(
+                    "sheet-red-figure", None, column.index, under=column.field.name
+                )
     reading.filled = reading.filled.with_cells(changed)
 
 
@@ -71,7 +75,7 @@ def _sign_findings(
         all_words = "\n".join([grid.rows[row][index].text for row in rows for index in texts])
         if not says_reversal(all_words):
             return
-    amounts = {row: amount for row in rows if (amount := figure_of(grid.rows[row][column.index]))}
+    amounts = _amounts_by_row(grid, rows, column)
     figures = [
         _Figure(
             row, amount, (row, column.index) in grid.red, tuple(grid.rows[row][index].text for index in texts)
@@ -81,7 +85,7 @@ def _sign_findings(
     ]
     if not any(figure.is_red or figure.says_reversal for figure in figures):
         return
-    totals = {row for row in amounts if _is_total(grid.rows[row][block.first : block.last + 1])}
+    totals = _total_rows(grid, amounts, block)
     figures = [figure for figure in figures if figure.row not in totals]
     red_rows = _distinctly_red_rows(grid, block, figures)
     signs = _signs_by_totals(amounts, totals, red_rows) | signs_by_balance(grid, rows, block, column, amounts)
@@ -99,6 +103,29 @@ def _sign_findings(
             yield figure.row, "sheet-red-negative"
         elif sign != 1 or figure.says_reversal:
             yield figure.row, "sheet-red-figure"
+
+
+def _may_hide_reversal(grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn) -> bool:
+    """Return whether a conditional format may show an amount in red whose sign no total or balance proves.
+
+    It is not known which of the amounts are red, so none of them is made negative.
+    """
+    if not grid.red_by_rule:
+        return False
+    amounts = _amounts_by_row(grid, rows, column)
+    totals = _total_rows(grid, amounts, block)
+    positive_entries = [row for row, amount in amounts.items() if amount > 0 and row not in totals]
+    in_doubt = {row for row in positive_entries if grid.may_be_red(row, column.index)}
+    signs = _signs_by_totals(amounts, totals, in_doubt) | signs_by_balance(grid, rows, block, column, amounts)
+    return any(signs.get(row) != 1 for row in in_doubt)
+
+
+def _amounts_by_row(grid: Grid, rows: Sequence[int], column: MappedColumn) -> dict[int, Decimal]:
+    return {row: amount for row in rows if (amount := figure_of(grid.rows[row][column.index]))}
+
+
+def _total_rows(grid: Grid, rows: Iterable[int], block: TableBlock) -> set[int]:
+    return {row for row in rows if _is_total(grid.rows[row][block.first : block.last + 1])}
 
 
 def _distinctly_red_rows(grid: Grid, block: TableBlock, figures: Sequence[_Figure]) -> set[int]:
