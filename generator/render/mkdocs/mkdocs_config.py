@@ -33,16 +33,12 @@ NOTHING: Mapping[str, object] = MappingProxyType({})
 _KNOWN_HOSTS = ("GitHub", "GitLab", "Bitbucket")
 
 
-def config_class() -> type[MkDocsConfig]:
-    """Return MkDocs' class of configurations; most builds have their frames cached, and never load it."""
-    from mkdocs.config.defaults import MkDocsConfig
-
-    return MkDocsConfig
-
-
 def load_configuration(root: Path, settings: Settings, mkdocs_file: MkDocsFile | None = None) -> MkDocsConfig:
     """Return the base configuration of every site; raise SetupError when mkdocs.yml is missing or broken."""
-    config = config_class()(config_file_path=str(root / FILE))
+    # Imported here because most builds have their frames cached, and never load MkDocs.
+    from mkdocs.config.defaults import MkDocsConfig
+
+    config = MkDocsConfig(config_file_path=str(root / FILE))
     mkdocs_file = mkdocs_file or MkDocsFile(root)
     config.load_dict(mkdocs_file.for_mkdocs())
     theme = config.data.get("theme")

@@ -1,7 +1,9 @@
 """Wraps finished content in Material's layout; one page frame is rendered once for many pages.
 
-Pages share a frame if they show the same part of the menu, so the built-in theme must list only the items of
-a page's own category. With custom templates, pages share a frame only if their whole menu is the same.
+The side menu differs much more between villages than the rest of a frame, so the built-in theme renders the
+two separately. Pages share a side menu if they show the same part of the menu, so that theme must list only
+the items of a page's own category. With custom templates, pages share a frame only if their whole menu is
+the same.
 
 A "frame" is a page's HTML with placeholders ("gaps") for its content, its title and its addresses. A page's
 "section" is the address of the menu entry that it belongs to. ``FrameKey`` lists what makes frames differ.
@@ -9,14 +11,10 @@ A "frame" is a page's HTML with placeholders ("gaps") for its content, its title
 
 from __future__ import annotations
 
-import hashlib
-import json
-import os
-from collections import OrderedDict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -24,14 +22,13 @@ from generator.core.config.own_site.mkdocs_file import THEME, MkDocsFile
 from generator.core.config.settings import Settings
 from generator.core.language import translate_term
 from generator.core.language.languages import SOURCE
-from generator.core.system.cache_file import read_cache, write_cache
 from generator.core.values.period import month_name
 from generator.core.values.site import File, Page, Site, SiteEdition
 from generator.render.mkdocs.mkdocs_config import NOTHING, short_name, site_address, with_names
+from generator.render.mkdocs.page_frames import FrameFiles, FrameStore, PageFrame
 from generator.render.mkdocs.site_menu import (
     FEED,
     NOT_FOUND_PAGE,
-    PLACEHOLDER,
     FrameKey,
     Menu,
     frame_key,
@@ -46,85 +43,24 @@ from generator.render.templating.escaping import escape_html
 if TYPE_CHECKING:
     from mkdocs.config.defaults import MkDocsConfig
 
-
-@dataclass(frozen=True, slots=True)
-class PageFrame:
-    """A rendered layout: static ``parts`` (UTF-8), with one named placeholder (``gaps``) between each two."""
-
-    parts: tuple[bytes, ...]
-    gaps: tuple[str, ...]
-
-    @classmethod
-    def of(cls, rendered: str) -> PageFrame:
-        """Return the frame of a page that was rendered with placeholders."""
-        segments = PLACEHOLDER.split(rendered)
-        return cls.of_texts(segments[::2], segments[1::2])
-
-    @classmethod
-    def of_texts(cls, texts: Iterable[str], gaps: Iterable[str]) -> PageFrame:
-        """Return the frame in which ``gaps`` stand between ``texts``."""
-        return cls(tuple(text.encode() for text in texts), tuple(gaps))
-
-    def fill(self, values: Mapping[str, str]) -> bytes:
-        """Return the page (UTF-8); ``values`` are finished HTML and are inserted unchanged."""
-        encoded = {gap: value.encode() for gap, value in values.items()}
-        segments = [b""] * (2 * len(self.parts) - 1)
-        segments[::2] = self.parts
-        segments[1::2] = [encoded[gap] for gap in self.gaps]
-        return b"".join(segments)
-
-
-class PageFrameCache:
-    """Stores page frames in ``folder``, one file per menu; ``setup_digest`` hashes the configuration."""
-
-    def __init__(self, folder: Path, setup_digest: str) -> None:
-        self._folder = folder
-        self._setup = setup_digest
-
-    def of(self, menu: Menu) -> dict[FrameKey, PageFrame]:
-        """Return the cached frames of ``menu``."""
-        cached = json.loads(read_cache(self._path(menu)) or b"{}")
-        if cached.get("setup") != self._setup or cached["menu"] != repr(menu):
-            return {}
-        return {
-            FrameKey(**(key | {"feeds": tuple(key["feeds"])})): PageFrame.of_texts(texts, gaps)
-            for key, texts, gaps in cached["frames"]
-        }
-
-    def keep(self, menu: Menu, frames: Mapping[FrameKey, PageFrame]) -> None:
-        """Store the frames of ``menu``, merged with those that other processes of this build stored."""
-        entries = [
-            (
-                key._asdict(),
-                [part.decode() for part in page_frame.parts],
-                page_frame.gaps,
-            )
-            for key, page_frame in (self.of(menu) | dict(frames)).items()
-        ]
-        cached = {"setup": self._setup, "menu": repr(menu), "frames": entries}
-        write_cache(
-            self._path(menu), json.dumps(cached, ensure_ascii=False).encode(), writer=str(os.getpid())
-        )
-
-    def _path(self, menu: Menu) -> Path:
-        return self._folder / f"frames-{hashlib.blake2b(repr(menu).encode(), digest_size=8).hexdigest()}"
-
-
-# A village uses a menu for each category and language, and each menu has about 40 kB of frames.
-_MAX_MENUS = 128
-_Frames = dict[FrameKey, PageFrame]
+_SIDE_MENU = "menu"
+# The built-in theme as this process last loaded it, by the location of its frames and the configuration's
+# digest. The portal, the audit site and forked workers would otherwise each load it again.
+_last_loaded: dict[FrameFiles, ThemeTemplate] = {}
 
 
 @dataclass(slots=True)
 class _SiteState:
-    """The values that all pages of the current site share. ``menus`` and ``frames`` are keyed by section."""
+    """The values that all pages of the current site share."""
 
     site: Site
     name: str
+    menu: Menu
     addresses: frozenset[str]
-    menus: Mapping[str | None, Menu]
+    # The side menu of each section. It is empty if the side menu is not rendered separately.
+    side_menus: Mapping[str | None, Menu]
     feeds: frozenset[str]
-    frames: dict[str | None, _Frames] = field(default_factory=dict)
+    frames: dict[FrameKey, PageFrame] = field(default_factory=dict)
 
 
 class PageRenderer:
@@ -142,14 +78,13 @@ class PageRenderer:
         self._settings = settings
         self._cache = cache
         self._site_url = site_address(settings)
-        self._frames: OrderedDict[Menu, _Frames] = OrderedDict()
-        self._frame_cache = (
-            PageFrameCache(cache, setup_digest) if cache is not None and setup_digest else None
-        )
-        self._loaded_template = self._load_template() if self._frame_cache is None else None
+        files = FrameFiles(cache, "frames", setup_digest) if cache is not None and setup_digest else None
+        self._files = files
+        self._frames = FrameStore(files)
+        self._side_menus = FrameStore(files._replace(kind="menus") if files is not None else None)
+        self._loaded_template = self._load_template() if files is None else None
         self._translation_files: dict[str, str] = {}
         self._site_state: _SiteState | None = None
-        self._unsaved: dict[Menu, _Frames] = {}
 
     @cached_property
     def own_site(self) -> MkDocsFile:
@@ -165,10 +100,25 @@ class PageRenderer:
     def _load_template(self) -> ThemeTemplate:
         return ThemeTemplate.of(self._root, self._settings, self._cache, self.own_site)
 
+    def _shared_template(self) -> ThemeTemplate:
+        # A custom theme is never shared, because it remembers which of its templates have failed.
+        if self._files is None or not self._has_stock_theme:
+            return self._load_template()
+        template = _last_loaded.get(self._files)
+        if template is None:
+            template = self._load_template()
+            _last_loaded.clear()
+            _last_loaded[self._files] = template
+        return template
+
+    def preload(self) -> None:
+        """Load MkDocs and the theme, for the renderers of processes that are forked later."""
+        self._loaded_template = self._shared_template()
+
     @property
     def _template(self) -> ThemeTemplate:
         if self._loaded_template is None:
-            self._loaded_template = self._load_template()
+            self._loaded_template = self._shared_template()
         return self._loaded_template
 
     @property
@@ -189,7 +139,9 @@ class PageRenderer:
         """Return the whole page (UTF-8); everything but its content is escaped."""
         state = self._state_of(site)
         key = frame_key(page, site, addresses=state.addresses, heading=site.name, feeds=state.feeds)
-        return self._frame(state, key).fill(
+        if key not in state.frames:
+            state.frames[key] = self._frame(state, key)
+        return state.frames[key].fill(
             {
                 # "plain" is the page's address in the main language, and "elsewhere" is the address of a page
                 # that is neither a home page nor in the menu. "kind" is the part of the site's name after the
@@ -238,46 +190,40 @@ class PageRenderer:
 
     def keep(self) -> None:
         """Write the new page frames to the cache."""
-        while self._unsaved:
-            menu, frames = self._unsaved.popitem()
-            if self._frame_cache is not None:
-                self._frame_cache.keep(menu, frames)
+        self._frames.keep()
+        self._side_menus.keep()
 
     def _state_of(self, site: Site) -> _SiteState:
         if self._site_state is None or self._site_state.site is not site:
             menu = Menu.of(site)
-            addresses = menu.addresses()
             # A custom template, like the audit site, may show the whole menu on every page.
-            if menu.is_public and self._has_stock_theme:
-                menus = menu.by_section()
-            else:
-                menus = dict.fromkeys((None, *addresses), menu)
-            self._site_state = _SiteState(site, short_name(site), addresses, menus, feed_addresses(site))
+            side_menus = menu.by_section() if menu.is_public and self._has_stock_theme else {}
+            self._site_state = _SiteState(
+                site, short_name(site), menu, menu.addresses(), side_menus, feed_addresses(site)
+            )
         return self._site_state
 
     def _frame(self, state: _SiteState, key: FrameKey) -> PageFrame:
-        menu = state.menus[key.section]
-        frames = state.frames.get(key.section)
-        if frames is None:
-            frames = state.frames[key.section] = self._frames_of(menu)
-        page_frame = frames.get(key)
-        if page_frame is None:
-            page_frame = frames[key] = self._render_frame(menu, key)
-            self._unsaved[menu] = frames
-        return page_frame
+        if not state.side_menus:
+            return self._frames.frame(state.menu, key, self._render_frame)
+        menu = state.side_menus[key.section]
+        side_menu = self._side_menus.frame(menu, key.of_side_menu(), self._render_side_menu)
+        render = partial(self._render_frame, side_menu=placeholder(_SIDE_MENU))
+        outer = self._frames.frame(menu.tabs(key.section), key, render)
+        return outer.around(side_menu, _SIDE_MENU)
 
-    def _frames_of(self, menu: Menu) -> _Frames:
-        """Return the frames that were rendered for a menu, and forget those of the least recent menu."""
-        frames = self._frames.pop(menu, None)
-        if frames is None:
-            frames = self._frame_cache.of(menu) if self._frame_cache is not None else {}
-        self._frames[menu] = frames
-        if len(self._frames) > _MAX_MENUS:
-            self.keep()
-            self._frames.popitem(last=False)
-        return frames
+    def _render_frame(self, menu: Menu, key: FrameKey, side_menu: str = "") -> str:
+        """Return the HTML of a frame, in which ``side_menu``, if given, replaces the menu's entries."""
+        html = self._template.render(self._variables(menu, key, side_menu))
+        # Templates written for MkDocs put a slash after base_url, but our base_url already ends in one.
+        base = placeholder("base")
+        return html.replace(f"{base}/", base)
 
-    def _render_frame(self, menu: Menu, key: FrameKey) -> PageFrame:
+    def _render_side_menu(self, menu: Menu, key: FrameKey) -> str:
+        return self._template.render_menu(menu.entries, key.section, self._variables(menu, key))
+
+    def _variables(self, menu: Menu, key: FrameKey, side_menu: str = "") -> dict[str, object]:
+        """Return the template variables of a frame, with placeholders for all that differs between pages."""
         heading = placeholder("heading")
         page = Page(
             url=_frame_url(menu, key),
@@ -289,7 +235,7 @@ class PageRenderer:
         languages = self._language_variables(
             menu.edition, menu.editions, "" if key.is_lost else placeholder("plain")
         )
-        context = context_of(
+        return context_of(
             page,
             section=key.section,
             nav=menu.entries,
@@ -307,13 +253,11 @@ class PageRenderer:
                     "is_public": menu.is_public,
                     "has_bill": key.has_bill,
                     "has_filter": key.has_filter,
+                    "side_menu": side_menu,
                     **languages,
                 },
             ),
         )
-        # Templates written for MkDocs put a slash after base_url, but our base_url already ends in one.
-        base = placeholder("base")
-        return PageFrame.of(self._template.render(context).replace(f"{base}/", base))
 
 
 def feed_addresses(site: Site) -> frozenset[str]:

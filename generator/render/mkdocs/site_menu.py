@@ -19,6 +19,9 @@ PASSING_ROBOTS = "noindex, noarchive, nosnippet"
 _OPEN = "\ufdd0"
 _CLOSE = "\ufdd1"
 PLACEHOLDER = re.compile(f"{_OPEN}([a-z]+){_CLOSE}")
+# Besides the first entry of a village's menu, partials/tabs.html shows the entries with these addresses.
+_SEARCH = "search/"
+_TABS = ("topics/finance/", "topics/welfare/", "topics/election/", "topics/rules/", _SEARCH)
 
 
 def placeholder(gap: str) -> str:
@@ -79,6 +82,21 @@ class Menu(NamedTuple):
             menus[places] = self._replace(entries=tuple(entries))
         return {section: menus[places] for section, places in holders.items()}
 
+    def tabs(self, section: str | None) -> Menu:
+        """Return as much of the menu as the built-in theme reads outside the side menu, in ``section``."""
+        home = self.home
+        entries = list(self.entries)
+        # A site without a search page shows all its entries as tabs.
+        if any(entry.url == home + _SEARCH for entry in entries):
+            entries[1:] = [entry for entry in entries[1:] if entry.url.removeprefix(home) in _TABS]
+        for place, entry in enumerate(entries):
+            if entry.children:
+                # A tab reads its children only to see whether it has the section.
+                is_current = section is not None and section in _addresses(entry.children)
+                children = (NavEntry("", str(section)),) if is_current else ()
+                entries[place] = NavEntry(entry.title, entry.url, children)
+        return self._replace(entries=tuple(entries))
+
 
 class FrameKey(NamedTuple):
     """Everything that makes one page's frame differ from other frames with the same menu.
@@ -96,6 +114,10 @@ class FrameKey(NamedTuple):
     feeds: tuple[str, ...] = ()
     has_bill: bool = False
     has_filter: bool = False
+
+    def of_side_menu(self) -> FrameKey:
+        """Return this key with only the fields that the side menu depends on."""
+        return FrameKey(self.section, self.is_section, self.is_home, self.is_lost, repeats_heading=False)
 
 
 def frame_key(

@@ -72,6 +72,7 @@ _SCRIPT_ELEMENT = re.compile(
 )
 _SCRIPT_ATTRIBUTE = re.compile(r' data-md-component="\w+"')
 _MAIN = "main.html"
+_MENU = "partials/menu.html"
 
 
 @dataclass(slots=True)
@@ -123,6 +124,11 @@ class ThemeTemplate:
         if self.config.theme["has_templates"]:
             return html
         return without_script_markup(html)
+
+    def render_menu(self, nav: Sequence[NavEntry], section: str | None, context: dict[str, object]) -> str:
+        """Return the entries of the side menu, as ``render`` has them if the county has no templates."""
+        macros = self.environment.get_template(_MENU).make_module(context)
+        return str(macros.entries(nav, section))  # type: ignore[attr-defined]
 
     def _render_main(
         self, environment: jinja2.Environment, custom: CountyTheme, context: Mapping[str, object]

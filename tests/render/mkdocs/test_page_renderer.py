@@ -90,27 +90,48 @@ def test_villages_with_different_items_each_get_their_own_menu(root: Path, setti
         assert _print_all(page_renderer, site) == expected
 
 
-def test_villages_share_the_frames_of_each_category_in_which_they_agree(root: Path, settings: Settings):
+def test_villages_share_the_side_menu_of_each_category_in_which_they_agree(root: Path, settings: Settings):
     page_renderer = PageRenderer(root, settings)
 
     for number, item in enumerate(("roads", "wells", "roads")):
         _print_all(page_renderer, _with_projects(village_named(f"{number}村", f"v{number}/"), item))
 
     # No category is open, or that of money, or that of projects with one of the two items.
-    assert len(page_renderer._frames) == 4
+    assert len(page_renderer._side_menus._frames) == 4
+
+
+def test_a_category_without_a_tab_needs_no_frames_of_its_own(root: Path, settings: Settings, village: Site):
+    page_renderer = PageRenderer(root, settings)
+    village = village._replace(nav=(*village.nav, NavEntry("搜索", "qingshi/search/")))
+    _print_all(page_renderer, village)
+    menus = set(page_renderer._frames._frames)
+
+    _print_all(page_renderer, _with_projects(village, "roads"))
+
+    assert set(page_renderer._frames._frames) == menus
+
+
+@pytest.mark.parametrize("category", ["finance", "welfare", "election", "rules", "assets"])
+def test_the_tabs_are_those_of_the_whole_menu(shell: PageRenderer, village: Site, category: str):
+    item = NavEntry("水井", "qingshi/wells/")
+    entry = NavEntry("一类", f"qingshi/topics/{category}/", (item,))
+    pages = tuple(Page(link.url, link.title, "", "", link.url) for link in (entry, item))
+    site = village._replace(nav=(village.nav[0], entry, NavEntry("搜索", "qingshi/search/")), pages=pages)
+
+    assert _print_all(shell, site) == [render_uncached(shell, site, page) for page in pages]
 
 
 def test_only_the_frames_of_recent_menus_are_kept(
     root: Path, settings: Settings, monkeypatch: pytest.MonkeyPatch
 ):
-    monkeypatch.setattr("generator.render.mkdocs.page_renderer._MAX_MENUS", 3)
+    monkeypatch.setattr("generator.render.mkdocs.page_frames._MAX_MENUS", 3)
     page_renderer = PageRenderer(root, settings)
     page = Page("w/", "", "", "")
 
     for number in range(5):
         page_renderer.render(Site("村", "w/", (NavEntry(f"{number}", "w/"),), (page,)), page)
 
-    assert len(page_renderer._frames) == 3
+    assert len(page_renderer._frames._frames) == 3
 
 
 @pytest.mark.parametrize("folder", ["site_config/theme", "overrides"])

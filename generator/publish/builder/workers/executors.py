@@ -33,13 +33,14 @@ class ProcessPool(NamedTuple):
         # Imported here so that a build without jobs does not load the readers and templates.
         from generator.core.system.parallel_map import parallel_map
         from generator.publish.builder.village_builder import VillageBuilder
-        from generator.render.mkdocs.mkdocs_config import config_class
+        from generator.render.mkdocs.page_renderer import PageRenderer
 
         # Load shared modules once, before the workers fork.
         # A village that was never built has no root hash in its cache entry.
         has_new_village = not all(job.former.root for job in tasks)
         if has_new_village:
-            config_class()
+            config = context.config
+            PageRenderer(config.root, config.settings, context.templates, context.setup).preload()
         if context.has_audit_site or (context.is_audit_next and has_new_village):
             context.audit_step.preload()
         yield from parallel_map(
