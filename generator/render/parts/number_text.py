@@ -78,13 +78,7 @@ def money_text(value: Decimal | int | None, unit: str = YUAN) -> str:
         return _("unknown")
     if unit != YUAN:
         value, unit = _in_base_unit(value, unit)
-    return _yuan_text(value) if unit == YUAN else in_unit(unrounded(value), unit)
-
-
-# An amount appears in its row, in bars, in sentences and on the pages of its category and year.
-@cached_per_language(4_096)
-def _yuan_text(value: Decimal | int) -> str:
-    return in_unit(unrounded(value), YUAN)
+    return in_unit(unrounded(value), unit)
 
 
 def _in_base_unit(value: Decimal | int, unit: str) -> tuple[Decimal, str]:

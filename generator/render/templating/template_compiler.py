@@ -28,8 +28,8 @@ _CALL = re.compile(r"""\b_\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
 _PLACEHOLDER = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
 # Templates that are rendered for every village and get only views, never mappings: attribute access suffices.
 _VIEW_TEMPLATES = re.compile(
-    r"layouts/.+|(?:_\w+|calendar|category|corrections|home|item|kind|latest_lists|payments|scheme|search"
-    r"|worklist|worklist_village|year)\.html\.j2"
+    r"layouts/.+|(?:_\w+|calendar|category|corrections|home|item|kind|payments|scheme|search"
+    r"|entitlement|latest_lists|thing|whom_to_ask|worklist|worklist_village|year)\.html\.j2"
 )
 # The code that this process compiled or loaded, by environment class, template key and checksum.
 _compiled: dict[tuple[type[Environment], str, str], CodeType] = {}
@@ -48,6 +48,11 @@ class PlainCallGenerator(CodeGenerator):
         """Return whether this is a template of the package that no county's template can use."""
         is_ours = self.filename is not None and self.filename.startswith(_PACKAGE)
         return is_ours and not self.environment.sandboxed
+
+    def visit_Template(self, node: nodes.Template, frame: Frame | None = None) -> None:
+        """Write the code of a template."""
+        self.writeline(f"from {escape_html.__module__} import as_markup, escape_html")
+        super().visit_Template(node, frame)
 
     def visit_Call(self, node: nodes.Call, frame: Frame, forward_caller: bool = False) -> None:
         """Write the code of a call."""
@@ -75,7 +80,7 @@ class PlainCallGenerator(CodeGenerator):
         parameters = ", ".join(f"{name}={default}" for name, default in defaults.items())
         output = f"macro({', '.join(defaults)})"
         if frame.eval_ctx.autoescape:
-            output = f"Markup({output})"
+            output = f"as_markup({output})"
         # The outer lambda keeps this function, because the next macro of the template takes over its name.
         self.write(f"(lambda macro: lambda {parameters}: {output})(macro)")
 
@@ -86,11 +91,6 @@ class TranslatingCodeGenerator(PlainCallGenerator):
     Output is escaped by the faster ``escape_html``. The package's village templates use plain Python
     attribute access. A county's templates keep Jinja's lookup, which reports undefined names.
     """
-
-    def visit_Template(self, node: nodes.Template, frame: Frame | None = None) -> None:
-        """Write the code of a template."""
-        self.writeline(f"from {escape_html.__module__} import {escape_html.__name__}")
-        super().visit_Template(node, frame)
 
     def visit_Output(self, node: nodes.Output, frame: Frame) -> None:
         """Write the code of an output, with its translations inlined."""
@@ -113,7 +113,7 @@ class TranslatingCodeGenerator(PlainCallGenerator):
         if fragments is None:
             super().visit_Call(node, frame, forward_caller=forward_caller)
             return
-        self.write("Markup(concat((")
+        self.write("as_markup(concat((")
         for fragment in fragments:
             if isinstance(fragment, nodes.TemplateData):
                 self.write(f"{fragment.data!r}, ")
