@@ -15,6 +15,7 @@ from generator.core.language import use_language
 from generator.core.language.languages import ENGLISH, Language
 from generator.core.language.translate import lazy_messages
 from generator.core.system.gc_pause import gc_paused
+from generator.core.values.per_village import forget_village
 from generator.core.values.village import Township, Village
 from generator.privacy.scan.privacy_gate import PrivacyGate
 from generator.read.package_reader import PackageReader
@@ -72,10 +73,16 @@ class VillageExporter:
         if any(leak.is_error for leak in self._privacy_gate.leaks_of_records(village)):
             return ExportedVillage(has_leak=True)
         with gc_paused():
-            with lazy_messages():
-                records = read_with_receipts(self._package_reader, village, self._config)
-                village_data = load_village(records, self._config, self._as_of, (NO_VERSIONS, timeline))
-            rows = {language.code: _rows_of(village_data, language) for language in self._languages}
+            exported = self._read(village, timeline)
+            # The records are freed first, or the garbage collector would visit every cell.
+            forget_village()
+        return exported
+
+    def _read(self, village: Village, timeline: Timeline) -> ExportedVillage:
+        with lazy_messages():
+            records = read_with_receipts(self._package_reader, village, self._config)
+            village_data = load_village(records, self._config, self._as_of, (NO_VERSIONS, timeline))
+        rows = {language.code: _rows_of(village_data, language) for language in self._languages}
         resources = village_data.checked_village.package.resources
         return ExportedVillage(rows, held=sum(resource.is_held_back for resource in resources))
 
