@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
+from typing import TYPE_CHECKING
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import join_list
@@ -44,10 +45,6 @@ from generator.importer.documents.reading.yaml_record import (
     likely_items,
     read_record,
 )
-from generator.importer.documents.recognise_document import (
-    RecognisedDocument,
-    recognise_document,
-)
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_results import ImportedDocument, ImportedTable, ImportReport
 from generator.importer.import_tables import import_tables
@@ -72,6 +69,9 @@ from generator.read.folders.find_files import County
 from generator.read.folders.stored_files import format_of, record_stem
 from generator.read.formats.office.text_blocks import Block
 from generator.read.grids.cell_findings import CellFinding
+
+if TYPE_CHECKING:
+    from generator.importer.documents.recognise_document import RecognisedDocument
 
 _NONE = ("无", "none")
 
@@ -315,6 +315,9 @@ def _read_and_identify(file: str, content: bytes, sheet: str, run: DocumentImpor
 
 def _recognise(source: _Source) -> RecognisedDocument:
     """Return a document's fields; raises _RefusedError if its period contradicts the requested one."""
+    # Most imports are of tables, and the readers of texts are slow to import.
+    from generator.importer.documents.recognise_document import RecognisedDocument, recognise_document
+
     if source.record:
         return RecognisedDocument(source.record.fields, ())
     recognised = recognise_document(source.item, source.blocks, source.village)

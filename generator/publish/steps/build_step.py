@@ -130,18 +130,25 @@ def print_report(report: BuildReport, seconds: float, root: Path, console: Conso
     if not report.errors and not report.warnings:
         console.detail(_("No errors or warnings in the records"))
         return
-    from generator.check.reports.finding_text import by_file, line_with_file
-    from generator.check.reports.source_lines import SourceLines
-    from generator.publish.builder.config_cache import load_county
-
-    sources = SourceLines(load_county(root)[0]) if report.errors or report.reminders else None
-    for file, file_findings in by_file((*report.errors, *report.reminders)):
-        findings = sources.in_own_words(file, file_findings) if sources else file_findings
-        quoted = sources.of(file, findings) if sources and report.errors else {}
-        for finding in findings:
-            for line in ("  " + line_with_file(finding), *quoted.get(finding.place, ())):
-                console.warn(line)
+    if report.errors or report.reminders:
+        _print_findings(report, root, console)
     summary = finding_counts(len(report.errors), report.warnings)
     if report.warnings:
         summary += _("; run cunwu check for details")
     console.say(summary)
+
+
+def _print_findings(report: BuildReport, root: Path, console: Console) -> None:
+    """Print a build's errors and reminders. If there are errors, the records' lines are quoted."""
+    # Quoting a record needs the privacy scan, which is slow to import.
+    from generator.check.reports.finding_text import by_file, line_with_file
+    from generator.check.reports.source_lines import SourceLines
+    from generator.publish.builder.config_cache import load_county
+
+    sources = SourceLines(load_county(root)[0])
+    for file, file_findings in by_file((*report.errors, *report.reminders)):
+        findings = sources.in_own_words(file, file_findings)
+        quoted = sources.of(file, findings) if report.errors else {}
+        for finding in findings:
+            for line in ("  " + line_with_file(finding), *quoted.get(finding.place, ())):
+                console.warn(line)

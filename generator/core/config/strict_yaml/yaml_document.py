@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Container
 
-from generator.core.config.strict_yaml.yaml_reader import read_any
 from generator.core.config.strict_yaml.yaml_result import YamlProblem, YamlText
 from generator.core.values.conflict_markers import marker_line
 from generator.core.values.size_limits import YAML_LIMIT, in_megabytes
@@ -16,6 +15,9 @@ def read_yaml(text: str, known: Container[str] | None = None) -> YamlText:
     Duplicate keys, anchors, aliases, several documents, custom tags and deep nesting are problems. An empty
     plain scalar and ``~`` read as "". ``known`` are the allowed keys; they help to diagnose mistakes.
     """
+    # A command that has the cached configuration may read no YAML, and PyYAML is slow to import.
+    from generator.core.config.strict_yaml.yaml_reader import read_any
+
     if len(text) > YAML_LIMIT:
         facts = in_megabytes(len(text.encode(errors="replace")), YAML_LIMIT)
         return YamlText(None, {}, (YamlProblem("file-too-large", 1, facts),))
