@@ -79,9 +79,12 @@ def test_a_folder_that_is_not_empty_is_refused_and_kept(tmp_path: Path):
     assert [path.name for path in tmp_path.iterdir()] == ["notes.txt"]
 
 
-def test_search_finds_a_command_and_asks_no_other_site(manual: Path, browser):
+@pytest.mark.parametrize("ageing", [";", "delete window.ResizeObserver"], ids=["current", "old"])
+def test_search_finds_a_command_and_asks_no_other_site(manual: Path, browser, ageing: str):
     requests: list[str] = []
     with served(manual) as address, browser.new_context(viewport=DESK, service_workers="block") as context:
+        context.add_init_script(ageing)
+        context.route(lambda url: not url.startswith(address), lambda route: route.abort())
         context.on("request", lambda request: requests.append(request.url))
         page = context.new_page()
         page.goto(f"{address}index.html")
