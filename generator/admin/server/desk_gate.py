@@ -1,6 +1,6 @@
 """The gate, through which the desk has the server's user do a few permitted things.
 
-It may fetch and push as the pusher "desk", store the copy of its accounts that is backed up, read the red
+It may fetch and push as the pusher "desk", store the copy of its accounts and have it backed up, read the red
 flags that the server has made, and keep a standby running for the hooks of its pushes. A desk with a user of
 its own hands its request and its standard streams over a Unix socket, which ``serve`` answers.
 
@@ -24,6 +24,7 @@ from contextlib import closing, suppress
 from pathlib import Path
 
 COMMAND = (sys.executable, "-P", "-m", "generator.cli", "--gate")
+BACK_UP = "back-up"
 FLAGS = "flags"
 IS_READY = "is-ready"
 LOAD = "load"
@@ -56,7 +57,7 @@ def _run(places: Sequence[str], request: Sequence[str], streams: Sequence[int]) 
         case [verb] if verb == IS_READY:
             has_records = ("--git-dir", repository, "rev-parse", "--verify", "--quiet", "HEAD")
             return NOT_YET if is_restoring else _git(streams, repository, *has_records)
-        case [verb, *_rest] if verb in (LOAD, SAVE) and is_restoring:
+        case [verb, *_rest] if verb in (LOAD, SAVE, BACK_UP) and is_restoring:
             return NOT_YET
         case [verb] if verb == LOAD:
             with suppress(FileNotFoundError), Path(accounts).open("rb") as file:
@@ -69,7 +70,17 @@ def _run(places: Sequence[str], request: Sequence[str], streams: Sequence[int]) 
             return _send_flags(repository, slugs, streams[1])
         case [verb, size] if verb == SAVE:
             return _save(Path(accounts), streams[0], size)
+        case [verb] if verb == BACK_UP:
+            return _back_up(repository, streams[2])
     return _REFUSED
+
+
+def _back_up(repository: str, errors: int) -> int:
+    """Make the usual backup now, unless the server has no place for backups."""
+    quiet = (subprocess.DEVNULL, subprocess.DEVNULL, errors)
+    if _git(quiet, repository, "--git-dir", repository, "config", "cunwu.backup"):
+        return 0
+    return _call(quiet, repository, sys.executable, "-P", "-m", "generator.cli", "backup", repository)
 
 
 def _git(streams: Sequence[int], repository: str, *words: str) -> int:

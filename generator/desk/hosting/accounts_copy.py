@@ -15,15 +15,17 @@ from collections.abc import Sequence
 from contextlib import closing
 from pathlib import Path
 
-from generator.admin.server.desk_gate import LOAD, SAVE
+from generator.admin.server.desk_gate import BACK_UP, LOAD, SAVE
 from generator.core.language import _
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.run_program import run_program
 from generator.core.values.finding import SetupError
 from generator.desk.accounts.account import AccountState
-from generator.desk.accounts.database import FILE, AccountDatabase
+from generator.desk.accounts.database import FILE, AccountDatabase, EventKind
 
 _KEYS = "keys"
+# After these events, a password that used to work must never work again.
+_REVOCATIONS = (EventKind.CLOSED, EventKind.RESET, EventKind.PASSWORD_CHANGED)
 
 
 def copy_of(home_folder: Path) -> bytes:
@@ -55,7 +57,23 @@ def exchange_accounts(gate: Sequence[str], home_folder: Path) -> bool:
         return True
     if our_copy != stored:
         _ask(gate, SAVE, str(len(our_copy)), content=our_copy)
+    # A restore from last night's backup would undo a revocation, so the server backs up at once.
+    if _count_revocations(our_copy) > _count_revocations(stored):
+        _ask(gate, BACK_UP)
     return False
+
+
+def _count_revocations(copy: bytes) -> int:
+    """Return how many passwords have been revoked in a copy; 0 if the copy is missing or damaged."""
+    if not copy:
+        return 0
+    query = "SELECT count(*) FROM events WHERE kind IN (?, ?, ?)"
+    with closing(sqlite3.connect(":memory:")) as database:
+        try:
+            database.deserialize(copy)
+            return int(database.execute(query, _REVOCATIONS).fetchone()[0])
+        except sqlite3.DatabaseError:
+            return 0
 
 
 def _ask(gate: Sequence[str], *request: str, content: bytes = b"") -> bytes:

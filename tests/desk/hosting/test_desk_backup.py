@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import shutil
+import subprocess
+from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
+from generator.admin.backups.backup_state import read_outcome
 from generator.admin.server.desk_service import DeskPaths
-from generator.desk.accounts.account import AccountError, AccountRole
+from generator.desk.accounts.account import AccountError, AccountRole, AccountState
 from generator.desk.hosting.accounts_copy import copy_of, exchange_accounts
 from generator.desk.web.county_desk import CountyDesk
 from tests.support.cli import cunwu
@@ -94,6 +97,43 @@ def test_a_restore_brings_back_only_the_lasting_data_of_the_desk(tmp_path_factor
     git = ("--git-dir", server.folder / "srv/county-private.git")
     assert lists.git(*git, "show", f"{BRANCH}:{file.relative_to(lists.root)}").strip() == waiting.strip()
     assert lists.git(*git, "log", "--format=%s", BRANCH).split() == ["等待审核", "从备份恢复名单"]
+
+
+def test_an_account_that_was_closed_since_the_nightly_backup_stays_closed(tmp_path_factory):
+    server, _lists = server_with_lists(tmp_path_factory)
+    paths = DeskPaths(server.store)
+    accounts = with_clerk(paths.home).accounts
+    clerk = accounts.named("报账")
+    assert clerk is not None
+    exchange_accounts(paths.gate_command(), paths.home)
+    assert cunwu("backup", server.store).returncode == 0
+    nightly = read_outcome(server.store)
+    administrator = accounts.invite("管理", AccountRole.ADMINISTRATOR, ["."], NOW).account
+    exchange_accounts(paths.gate_command(), paths.home)
+    assert read_outcome(server.store) == nightly
+    accounts.close(clerk, NOW, administrator)
+    exchange_accounts(paths.gate_command(), paths.home)
+    shutil.copy(server.folder / "srv/county-keys/backup", server.secret)
+    server.destroy()
+    server.install("--desk", "tianbao.test")
+
+    assert server.restore("--log", server.kept).returncode == 0
+
+    assert exchange_accounts(paths.gate_command(), paths.home)
+    restored = CountyDesk.open(ADDRESS, paths.home).accounts
+    assert restored.named("报账") == replace(clerk, state=AccountState.CLOSED)
+
+
+def test_an_account_can_be_reset_on_a_server_without_backups(tmp_path: Path):
+    assert cunwu("install-server", tmp_path / "county.git", tmp_path / "www", "--no-night").returncode == 0
+    paths = DeskPaths(tmp_path / "county.git")
+    subprocess.run(["git", "--git-dir", paths.repository, "config", "--unset", "cunwu.backup"], check=False)
+    accounts = with_clerk(paths.home).accounts
+    accounts.reset(accounts.all()[0], NOW)
+
+    exchange_accounts(paths.gate_command(), paths.home)
+
+    assert paths.accounts_copy.read_bytes() == copy_of(paths.home)
 
 
 @pytest.mark.soak
