@@ -221,7 +221,7 @@ class _Moment:
         if not any(version.reason for version in (*step.versions, *causes)):
             of_sources = (version for key in change.sources for version in self._steps[key].versions)
             causes += (version for version in of_sources if version.reason)
-        versions = (*self._earlier_edits(step, change), *step.versions)
+        versions = self._with_edits_of_sources(step, change)
         later = tuple(self._later_edits(step, change)) if correction.kind != CorrectionKind.REMOVED else ()
         if later:
             traced = with_commits(correction, (*versions, *later), self._read, step.earlier, causes)
@@ -240,17 +240,16 @@ class _Moment:
             if subject.name == change.subject.name and subject.period.overlaps(change.subject.period):
                 yield from (version for version in sibling.versions if version.commit.id not in known)
 
-    def _earlier_edits(self, step: FileStep, change: RecordChange) -> Iterator[FileVersion]:
-        """Yield the commits that may have edited a record's rows while they were still in another file."""
-        if not (change.rows or change.meanings):
-            return
-        known = {version.commit.id for version in step.versions}
-        for key in change.sources:
-            yield from (
-                version
-                for version in self._steps[key].versions
-                if version.blob and version.commit.id not in known
-            )
+    def _with_edits_of_sources(self, step: FileStep, change: RecordChange) -> Sequence[FileVersion]:
+        """Return a step's versions, with those in which its rows may have been edited in another file.
+
+        One commit may have a version of both files, as when it moves an entry from one to the other.
+        """
+        if not (change.sources and (change.rows or change.meanings)):
+            return step.versions
+        of_sources = (version for key in change.sources for version in self._steps[key].versions)
+        others = (version for version in of_sources if version.blob and version not in step.versions)
+        return sorted((*others, *step.versions), key=lambda version: version.commit.position)
 
 
 def _reread(step: FileStep, change: RecordChange) -> Correction:
