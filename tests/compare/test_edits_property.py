@@ -82,6 +82,7 @@ CARRIED_MIXTURES = {
     "a group's file is made and then joined again": [["split_by_owner"], ["split_by_account"]],
     "a row is deleted after its file was joined": [["join_owners_files"], ["delete_row"]],
     "joined files are converted": [["join_owners_files"], ["convert_ledger"]],
+    "joined files are split again by account": [["join_owners_files"], ["split_by_account"]],
 }
 
 
@@ -111,6 +112,11 @@ def test_every_report_gives_the_predicted_account_of_a_known_mixture(tmp_path_fa
 @pytest.mark.parametrize("name", CARRIED_MIXTURES)
 def test_every_report_counts_only_the_mistakes_of_a_known_mixture(tmp_path_factory, name: str, kind: str):
     assert_agreement(tmp_path_factory, kind, CARRIED_MIXTURES[name], seed=3)
+
+
+def test_an_entry_that_moves_to_another_owner_keeps_its_reason_through_a_split(tmp_path_factory):
+    # This seed moves an entry of September, where each owner has a file.
+    assert_agreement(tmp_path_factory, "carrying", [["move_to_other_owner"], ["split_by_account"]], seed=7156)
 
 
 def assert_agreement(factory: pytest.TempPathFactory, kind: str, groups, seed: int) -> None:

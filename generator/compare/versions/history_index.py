@@ -20,6 +20,7 @@ from generator.compare.versions.timeline import (
     main_line,
     move_village,
     passed_by,
+    resume_period,
     source_of,
     with_book_renames,
 )
@@ -33,7 +34,7 @@ from generator.core.git.git_log import (
 )
 from generator.core.git.queries import LastCommit
 from generator.core.git.run_git import git_output
-from generator.read.folders.stored_files import book_key
+from generator.read.folders.stored_files import book_key, record_key
 
 # A packed change: its position in the log, its commit, similarity, and lengths of blob, path and former path.
 _HEAD = Struct("<IIBBHH")
@@ -245,11 +246,9 @@ class HistoryIndex:
                     intermediate.setdefault(merge, {}).setdefault(change.path, {})[change.blob] = None
         # The changes of the first-parent commits, oldest first.
         on_line = sorted((entry for entry in entries if entry[1] in self._since), key=lambda entry: -entry[1])
-        spellings: dict[str, set[str]] = {}
-        for path in {*chains, *(change.path for _number, _index, change in on_line)}:
-            spellings.setdefault(book_key(path), set()).add(path)
-        # For a record that has had several file names, each of those paths maps to all of them.
-        twins = {path: paths for paths in spellings.values() if len(paths) > 1 for path in paths}
+        paths = {*chains, *(change.path for _number, _index, change in on_line)}
+        of_period = _with_same_key(paths, record_key)
+        twins = _with_same_key(of_period, book_key)
         for index, same in groupby(on_line, itemgetter(1)):
             commit, since = self._commits[index], self._since[index]
             changes = with_book_renames([change for _number, _index, change in same], chains)
@@ -272,8 +271,19 @@ class HistoryIndex:
             for change in changes:
                 if change.path in twins:
                     join_spellings(chains, twins[change.path], commit)
+            for change in changes:
+                if change.path in of_period:
+                    resume_period(chains, of_period[change.path], commit)
             for old, new in _moved_villages(changes):
                 move_village(chains, old, new, commit)
+
+
+def _with_same_key(paths: Iterable[str], key: Callable[[str], str]) -> dict[str, set[str]]:
+    """Map each path that shares its ``key`` with another one to all the paths with that key."""
+    by_key: dict[str, set[str]] = {}
+    for path in paths:
+        by_key.setdefault(key(path), set()).add(path)
+    return {path: group for group in by_key.values() if len(group) > 1 for path in group}
 
 
 def _moved_villages(changes: Sequence[FileChange]) -> Iterator[tuple[str, str]]:

@@ -17,7 +17,7 @@ from typing import NamedTuple
 from generator.core.git.git_log import Commit, FileChange
 from generator.core.git.queries import LastCommits, known_folder_of
 from generator.core.git.trailers import NO_TRAILERS, Trailers
-from generator.read.folders.stored_files import book_key, possible_paths, record_key, renamed_books
+from generator.read.folders.stored_files import book_key, name_rank, possible_paths, record_key, renamed_books
 
 # A renamed file counts as the same file from this similarity on, in percent.
 _SAME_FILE = 90
@@ -275,6 +275,21 @@ def with_book_renames(
 
 def _is_renamed_within_period(change: FileChange) -> bool:
     return bool(change.former) and record_key(change.former) == record_key(change.path)
+
+
+def resume_period(chains: dict[str, list[FileVersion]], paths: Iterable[str], commit: Commit) -> None:
+    """Give a period's new main file the history of the one that an earlier commit deleted.
+
+    ``paths`` are all the names that the period's files have had. If 2026-03.csv is deleted, a later
+    "2026-03 bank.csv" is published under the same name, so it restores that record.
+    """
+    last_versions = {path: chains[path][-1] for path in paths if path in chains}
+    existing = sorted((path for path, last in last_versions.items() if last.blob), key=name_rank)
+    if not existing or chains[existing[0]][0].commit != commit:
+        return
+    deleted = (path for path, last in last_versions.items() if not last.blob and last.commit != commit)
+    for path, former in renamed_books(deleted, existing[:1], existing[1:]).items():
+        chains[path][:0] = chains.pop(former)
 
 
 def move_village(chains: dict[str, list[FileVersion]], old: str, new: str, commit: Commit) -> None:

@@ -97,6 +97,32 @@ def test_a_file_that_was_taken_away_and_came_back_keeps_what_was_before(records:
     assert [bool(version.blob) for version in timeline(records).of(LEDGER)] == [True, False, True]
 
 
+def test_a_period_s_file_that_comes_back_with_a_book_in_its_name_keeps_what_was_before(records: Records):
+    records.write(LEDGER, ROWS)
+    records.commit("2026-02-01")
+    (records.root / LEDGER).unlink()
+    records.commit("2026-02-02")
+    named = LEDGER.replace("2026-01", "2026-01 bank")
+    records.write(named, ROWS)
+    records.commit("2026-02-03")
+
+    assert [bool(version.blob) for version in timeline(records).of(named)] == [True, False, True]
+
+
+def test_a_group_s_file_does_not_continue_that_of_another_group_with_other_rows(records: Records):
+    first, second = (LEDGER.replace("2026-01", f"2026-01 group {number}") for number in (1, 2))
+    records.write(LEDGER, ROWS)
+    records.write(first, "001,鱼塘,800.00\n")
+    records.commit("2026-02-01")
+    (records.root / first).unlink()
+    records.write(second, "001,果园,35.00\n")
+    records.commit("2026-02-02")
+
+    chains = timeline(records).by_path
+    assert [bool(version.blob) for version in chains[first]] == [True, False]
+    assert len(chains[second]) == 1
+
+
 def test_a_merge_is_one_change_with_the_reasons_of_its_branch(records: Records):
     records.write(LEDGER, ROWS)
     records.commit("2026-02-01")
