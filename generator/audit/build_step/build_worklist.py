@@ -52,7 +52,7 @@ def write_worklist(
     former = sites.get(_WORKLIST)
     fronts = cache.get_json(_FRONT, inputs)
     if fronts is not None and former.source_digest == inputs and is_unchanged(context.audit, former.stats):
-        return list(fronts), WriteResult(dict(former.stats), 0, 0)
+        return list(fronts), WriteResult(former.stats.keys(), 0, 0)
     # A build that changes no flag loads neither the red flags nor the templates.
     from generator.audit.build_step.worklist_groups import groups_by_edition
     from generator.audit.pages.worklist_addresses import FOLDER
@@ -69,7 +69,7 @@ def write_worklist(
     cache.replace_json(_FRONT, inputs, fronts)
     for edition in editions:
         edition.keep()
-    return fronts, written._replace(stats=dict(sites.get(_WORKLIST).stats))
+    return fronts, written._replace(paths=sites.get(_WORKLIST).stats.keys())
 
 
 def _seed(config: CountyConfig, day: date, lists_head: str, cache: CacheDatabase) -> str:

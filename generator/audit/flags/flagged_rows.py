@@ -6,9 +6,8 @@ A *list* is a private list of persons. Names are replaced by 某某 ("so-and-so"
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
-from functools import cache, lru_cache
 from typing import NamedTuple
 
 from generator.check.books.newest_rows import lasting_key
@@ -26,14 +25,10 @@ from generator.core.values.per_village import per_village
 from generator.core.values.receipt import ROLE
 from generator.core.values.spoken_references import row_keys
 from generator.core.values.table import Table
-from generator.core.values.village import Village
 from generator.privacy.detectors.detect_personal_data import detect
 from generator.privacy.detectors.masking import maskable_hits, masked_cells, without_any_name
 from generator.read.formats.cells.simplified import forms_of
 from generator.subjects.finance.rows import LedgerEntry, Row
-
-# Most villages give the same reasons for what was not compared.
-_detected = lru_cache(maxsize=256)(detect)
 
 
 class _TableKeys(NamedTuple):
@@ -123,7 +118,7 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
     for field, text in _shown(row, filled):
         is_personal = field.privacy or field.role in ("person", ROLE)
         if not is_personal and (not hides_words or is_figure(field)):
-            cells.append((field.name, _redacted(resource.village, field, text)))
+            cells.append((field.name, _redacted(field, text)))
     return FlaggedRow(
         village=resource.village.slug,
         item=resource.item.name,
@@ -142,17 +137,11 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
     )
 
 
-def _redacted(village: Village, field: Field, text: str) -> str:
+def _redacted(field: Field, text: str) -> str:
     """Return a cell's text, or a placeholder in the current language if the text may be personal."""
-    if field.type != "string" or not _redaction_test(village)(text, field.name):
+    if field.type != "string" or not needs_redaction(text, field.name):
         return text
     return redact_text(text, field.name)
-
-
-@per_village
-def _redaction_test(_village: Village) -> Callable[[str, str], bool]:
-    """Return ``needs_redaction`` with a cache, because every row repeats its owner, account and category."""
-    return cache(needs_redaction)
 
 
 def digest_with_parties(books: Books, row: Row, entry: LedgerEntry | None) -> str:
@@ -223,7 +212,7 @@ def _officers_names(books: Books) -> re.Pattern[str] | None:
 def without_leaks(text: str) -> str:
     """Return a sentence without identifiers, and without names that it ties to an illness or to welfare."""
     translatable = text
-    for hit in reversed(_detected(text)):
+    for hit in reversed(detect(text)):
         if hit.mask or hit.is_error:
             mask = hit.mask or translate_message(HIDDEN)
             translatable = masked_message(translatable, text[hit.start : hit.end], mask)

@@ -180,9 +180,11 @@ class Links:
         self._pools: dict[str, list[LedgerEntry]] = {}
 
     def __getitem__(self, entry: LedgerEntry) -> Link:
-        if entry not in self._links:
-            self._links[entry] = Link(self._books, entry)
-        return self._links[entry]
+        link = self._links.get(entry)
+        if link is None:
+            link = Link(self._books, entry)
+            self._links[entry] = link
+        return link
 
     @cached_property
     def _by_thing(self) -> Mapping[CitedThing, Sequence[LedgerEntry]]:

@@ -101,7 +101,16 @@ def detect(
     text: str, heading: str = "", *, offices: frozenset[str] = frozenset(), beside: Cells = ()
 ) -> list[Match]:
     """Return what :func:`detect_row` finds in one text, whose column or key is ``heading``."""
-    return [hit for index, hit in detect_row([(heading, text)], offices=offices, beside=beside) if index == 0]
+    return list(_hits_of_text(text, heading, offices, tuple(beside)))
+
+
+# The keys of documents, the words of a column's list and the names of files occur again and again.
+@lru_cache(maxsize=1_024)
+def _hits_of_text(
+    text: str, heading: str, offices: frozenset[str], beside: tuple[tuple[str, str], ...]
+) -> tuple[Match, ...]:
+    hits = detect_row([(heading, text)], offices=offices, beside=beside)
+    return tuple(hit for index, hit in hits if index == 0)
 
 
 def detect_row(

@@ -70,7 +70,7 @@ class AuditWithWorklist(AuditStep, Protocol):
     ) -> tuple[list[str], WriteResult]:
         """Return the worklist's front page in each edition, and write its other pages to disk.
 
-        The result's stats name all those pages, including the unchanged ones.
+        The result's paths are all those pages, including the unchanged ones.
         """
 
 
@@ -332,12 +332,12 @@ class _Build:
         lists = self._roots[-1].state
         lists_head = lists.head if lists and lists.head != context.head else ""
         front = None
-        flags = WriteResult({}, 0, 0)
+        flags = WriteResult(set(), 0, 0)
         if self._context.has_audit_site:
             front, flags = self._audit_step.write_worklist(
                 self._config, self._county, context, self._flags, lists_head
             )
-            adopt_unrecorded_files(SiteTarget(AUDIT, paths.audit, self._sites), others=flags.stats)
+            adopt_unrecorded_files(SiteTarget(AUDIT, paths.audit, self._sites), others=flags.paths)
         written = write_portal(
             config=self._config,
             county=self._county,

@@ -54,7 +54,7 @@ from generator.publish.builder.make_site import (
 from generator.publish.builder.reuse import PreviousBuild, source_digest
 from generator.publish.builder.summarise_village import summary_details, with_audit_texts
 from generator.publish.builder.village_output import village_files
-from generator.publish.builder.write_output import file_stat, write_files
+from generator.publish.builder.write_output import file_stats, write_files
 from generator.read.folders.find_files import list_files
 from generator.read.registers.receipt_store import store_of
 from generator.render.data.load_village import check_with_corrections
@@ -240,8 +240,7 @@ class VillageBuilder:
         return self._flags(checked, sources)
 
     def _with_manifest_stat(self, slug: str, site: BuiltSite) -> BuiltSite:
-        path = manifest_path(slug)
-        return replace(site, stats={path: file_stat(self._context.output / path)})
+        return replace(site, stats=file_stats(self._context.output, [manifest_path(slug)]))
 
     def _withhold(self, village: Village, leaks: Iterable[Leak], on_disk: set[str]) -> BlockedByPrivacy:
         """Leave the village's earlier pages in place, except those that show personal data."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import shutil
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Set
 from pathlib import Path
 from typing import NamedTuple
 
@@ -21,9 +21,9 @@ FileStat = tuple[int, int]
 
 
 class WriteResult(NamedTuple):
-    """What is on disk after writing: the stat (size, time in ns) of each file, and how many changed."""
+    """The files that are on disk after writing, and how many were changed and removed."""
 
-    stats: dict[str, FileStat]
+    paths: Set[str]
     changed: int
     removed: int
 
@@ -34,28 +34,31 @@ def write_files(folder: Path, files: Iterable[File], former: Iterable[str], writ
     If other processes might write the same files, pass a ``writer`` name that is unique to this one. It keeps
     their temporary files apart.
     """
-    stats: dict[str, FileStat] = {}
+    paths: set[str] = set()
+    base = str(folder)
     # By folder, whether it was just created, so that it has no files to compare with.
     is_fresh: dict[str, bool] = {}
     changed = 0
     for file in files:
-        path = f"{folder}/{file.path}"
+        path = f"{base}/{file.path}"
         parent = path.rpartition("/")[0]
         if parent not in is_fresh:
             is_fresh[parent] = make_folder(parent)
         if is_fresh[parent] or not _has_content(path, file.content):
             write_bytes_atomic(path, file.content, writer)
             changed += 1
-        stat = os.stat(path)  # noqa: PTH116 (after closing: some systems set the time only then)
-        stats[file.path] = (stat.st_size, stat.st_mtime_ns)
-    removed = sum(_remove(folder, name) for name in former if name not in stats)
-    return WriteResult(stats, changed, removed)
+        paths.add(file.path)
+    removed = sum(_remove(folder, name) for name in former if name not in paths)
+    return WriteResult(paths, changed, removed)
 
 
-def file_stat(path: Path) -> FileStat:
-    """Return size and modification time of an existing file."""
-    stat = path.stat()
-    return stat.st_size, stat.st_mtime_ns
+def file_stats(folder: Path, names: Iterable[str]) -> dict[str, FileStat]:
+    """Return the size and the modification time (in ns) of each of the existing files ``names``."""
+    stats = {}
+    for name in sorted(names):
+        stat = os.stat(f"{folder}/{name}")  # noqa: PTH116 (thousands of files)
+        stats[name] = (stat.st_size, stat.st_mtime_ns)
+    return stats
 
 
 def partial_files(folder: Path, names: Iterable[str]) -> Iterator[str]:

@@ -7,6 +7,7 @@ from functools import lru_cache
 
 from generator.core.config.catalogue.forbidden_columns import is_person_heading
 from generator.core.values.item import TableSchema
+from generator.core.values.per_village import per_village
 from generator.privacy.detectors.normalise import plain_text
 from generator.read.formats.cells.find_names import find_names
 from generator.render.answers.answer import Answer
@@ -17,6 +18,7 @@ _PAYS_A_JOB = re.compile("^付(?=保洁[员费工人]|保安[员费])")
 _UNMASKED_PRIVACIES = ("", "public")
 
 
+@per_village
 def lists_persons(schema: TableSchema) -> bool:
     """Return whether a table's rows are about private persons, whether by name or by code."""
     return any(

@@ -8,7 +8,9 @@ from __future__ import annotations
 
 from contextlib import AbstractContextManager
 
+from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.language.translate import use_terms
+from generator.core.values.per_village import per_village
 from generator.render.data.village_data import VillageData
 
 # A village's words for its rules, officers, committee and itself, and those of an urban community.
@@ -30,9 +32,17 @@ def own_terms(village_data: VillageData) -> AbstractContextManager[None]:
     """Return the context in which a place's pages are made. No word within a record is replaced."""
     terms = entity_terms(village_data.village.kind)
     if village_data.village.kind == "community":
-        items = (item for versions in village_data.config.catalogue.versions.values() for item in versions)
-        for text in {text for item in items for text in (item.title, item.question, item.description)}:
-            for word, community_word in _WORDS.items():
-                if word in text and community_word not in text:
-                    terms[text] = terms.get(text, text).replace(word, community_word)
+        terms |= _community_terms(village_data.config.catalogue)
     return use_terms(terms)
+
+
+@per_village
+def _community_terms(catalogue: Catalogue) -> dict[str, str]:
+    """Return a community's wording for each text of the schemas that speaks of a village."""
+    terms: dict[str, str] = {}
+    items = (item for versions in catalogue.versions.values() for item in versions)
+    for text in {text for item in items for text in (item.title, item.question, item.description)}:
+        for word, community_word in _WORDS.items():
+            if word in text and community_word not in text:
+                terms[text] = terms.get(text, text).replace(word, community_word)
+    return terms

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, timedelta
+from operator import attrgetter
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.plain_text import plain
@@ -15,6 +16,8 @@ from generator.subjects.finance.rows import LedgerEntry, Reversal
 _MONTH = lazy_regex(r"(20\d\d)[-./年](\d\d?)月?\s*")
 # Leading zeros and punctuation, so that 记-008 and 记8 are the same voucher.
 _PADDING = lazy_regex(r"(?<!\d)0+(?=\d)|\W")
+_AMOUNT = attrgetter("amount")
+_LINK = attrgetter("link")
 _REACH = timedelta(366)
 
 
@@ -56,7 +59,8 @@ def net_entries(entries: Sequence[LedgerEntry]) -> Sequence[LedgerEntry]:
     entry, it stays negative. Unclassified entries count as one category, in which the same word is preferred.
     A reversal without a category prefers an unclassified entry, but fits any.
     """
-    if not any(entry.amount < 0 or names_voucher(entry.link) for entry in entries):
+    has_negative = min(map(_AMOUNT, entries), default=0) < 0
+    if not has_negative and not any(map(names_voucher, set(map(_LINK, entries)))):
         return entries
     copies = [replace(entry) for entry in entries]
     vouchers = Vouchers(copies)

@@ -19,7 +19,7 @@ from generator.publish.builder.built_sites import AUDIT, PORTAL, BuiltSite, Buil
 from generator.publish.builder.jobs import manifest_path
 from generator.publish.builder.portal.page_groups import SiteTarget, recorded_groups, write_changed_groups
 from generator.publish.builder.portal.portal_context import PortalContext
-from generator.publish.builder.write_output import WriteResult, is_unchanged, write_files
+from generator.publish.builder.write_output import WriteResult, file_stats, is_unchanged, write_files
 from generator.read.folders.find_files import County
 from generator.render.village_summaries import SummaryCache, VillageSummary, digest_of_villages
 
@@ -75,14 +75,14 @@ def write_portal(
     if worklists is None and AUDIT in stale:
         stale.remove(AUDIT)
     if not stale:
-        return WriteResult({}, 0, 0)
+        return WriteResult(set(), 0, 0)
     manifest = partial(_manifest, villages, context)
     portal = sites.get(PORTAL)
     recorded = recorded_groups(portal)
     if stale == [PORTAL] and PORTAL in intact and recorded.get("pages") == pages:
         # Only files inside villages changed, so the portal needs nothing but a new manifest.
         written = write_files(context.site, [manifest(recorded["files"])], ())
-        stats = {**portal.stats, **written.stats}
+        stats = {**portal.stats, **file_stats(context.site, written.paths)}
         sites.save({PORTAL: replace(portal, source_digest=inputs[PORTAL], stats=stats)})
         return written
     from generator.publish.builder.portal.portal_renderer import PortalRenderer
@@ -106,7 +106,7 @@ def write_portal(
     renderer.keep()
     aggregates.save(is_all=len(stale) == len(folders))
     return WriteResult(
-        {}, sum(result.changed for result in results), sum(result.removed for result in results)
+        set(), sum(result.changed for result in results), sum(result.removed for result in results)
     )
 
 

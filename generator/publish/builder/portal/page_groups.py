@@ -18,7 +18,7 @@ from generator.publish.builder.village_output import manifest_at
 from generator.publish.builder.write_output import (
     FileStat,
     WriteResult,
-    file_stat,
+    file_stats,
     is_unchanged,
     partial_files,
     write_files,
@@ -96,7 +96,7 @@ def write_changed_groups(
     digests |= beside
     earlier = _begin(target, former, [*(path for path, _make in pending), *beside])
     written = write_files(target.folder, _render(pending, digests, last), earlier - {*beside, *unchanged})
-    stats = unchanged | written.stats | {path: file_stat(target.folder / path) for path in beside}
+    stats = unchanged | file_stats(target.folder, {*written.paths, *beside})
     summary = pack_text(json.dumps(recorded_groups(built_site) | {"groups": groups, "files": digests}))
     target.states.save({target.name: replace(built_site, stats=stats, summary=summary)})
     return written

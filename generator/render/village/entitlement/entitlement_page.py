@@ -28,6 +28,10 @@ def entitlement_entry(village_data: VillageData) -> NavEntry:
 
 def has_rates(village_data: VillageData) -> bool:
     """Return whether there are rates to estimate from. Other pages and search offer the page only then."""
+    return village_data.once(_has_rates)
+
+
+def _has_rates(village_data: VillageData) -> bool:
     if village_data.superiors.rates_url or current_standards(village_data):
         return True
     return any(card.kind for card in list_rate_cards(village_data, village_data.schemes))
