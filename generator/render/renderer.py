@@ -9,6 +9,7 @@ value with its unit, and ``percent_of`` gives the length of its bar. ``followed_
 from __future__ import annotations
 
 import copy
+import inspect
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -43,12 +44,9 @@ from generator.render.parts.number_text import (
 from generator.render.templating.built_in_templates import FOLDERS
 from generator.render.templating.county_theme import CountyTheme
 from generator.render.templating.escaping import escape_html, figure_rows, no_break, small_suffix, small_unit
+from generator.render.templating.inlined_messages import TranslatedTemplate
 from generator.render.templating.page_styles import page_style
-from generator.render.templating.template_compiler import (
-    LocalisedBytecodeCache,
-    ParseOnceEnvironment,
-    TranslatingCodeGenerator,
-)
+from generator.render.templating.template_compiler import HashedBytecodeCache, TranslatingCodeGenerator
 from generator.render.templating.template_sandbox import SandboxedTemplates, cache_for
 
 # A file may use the macros of those before it.
@@ -64,6 +62,19 @@ _MACROS = {
     "adds": "_adds.html.j2",
     "month_parts": "_month.html.j2",
 }
+
+
+class _StockTemplates(jinja2.Environment):
+    """The environment of a county that has no templates of its own."""
+
+    template_class = TranslatedTemplate
+
+    def __init__(self, **options: Any) -> None:
+        super().__init__(**options)
+        # Jinja wraps some filters, to ask at every call whether the template is asynchronous. None is.
+        for name, function in self.filters.items():
+            if hasattr(function, "jinja_async_variant"):
+                self.filters[name] = inspect.unwrap(function)
 
 
 class _PackageLoader(jinja2.FileSystemLoader):
@@ -100,12 +111,12 @@ class Renderer:
     def __init__(self, theme: Path | CountyTheme, cache: Path | None = None) -> None:
         self._theme = theme if isinstance(theme, CountyTheme) else CountyTheme(theme)
         # The package's templates need no sandbox, which costs time on every page.
-        kind = SandboxedTemplates if self._theme.used else ParseOnceEnvironment
+        kind = SandboxedTemplates if self._theme.used else _StockTemplates
         loader = jinja2.ChoiceLoader([self._theme.loader(), _PackageLoader(FOLDERS)])
         compiled = cache_for(cache, kind) if cache is not None else None
         self._environment: jinja2.Environment = kind(
             loader=loader,
-            bytecode_cache=LocalisedBytecodeCache(compiled),
+            bytecode_cache=HashedBytecodeCache(compiled),
             autoescape=True,
             undefined=jinja2.StrictUndefined,
             trim_blocks=True,
@@ -180,12 +191,11 @@ class Renderer:
         if "view" in context:
             context.setdefault("neutral_view", context["view"])
         name = template if isinstance(template, str) else self.template_for(template)
+        link = relative_link_function(url, self._prefix)
         # The added "." makes the folder look like a file, so that the link leads to the main language.
-        data = relative_link_function(url, self._prefix)(f"{url}.").removesuffix(".") if self._prefix else ""
+        data = link(f"{url}.").removesuffix(".") if self._prefix else ""
         try:
-            return self._template(name).render(
-                link=relative_link_function(url, self._prefix), data=data, **context
-            )
+            return self._template(name).render(link=link, data=data, **context)
         except Exception as error:
             remaining = self._theme.recover(error, name)
         if remaining not in self._stand_ins:
@@ -193,7 +203,7 @@ class Renderer:
         return self._stand_ins[remaining].below(self._prefix).content(template, url, **context)
 
     def _template(self, name: str) -> jinja2.Template:
-        """Return a template compiled for the current language."""
+        """Return a template in the current language."""
         language = current_language()
         code = language.code if language is not None else ""
         template = self._templates.get((code, name))

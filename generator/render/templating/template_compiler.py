@@ -1,11 +1,10 @@
-"""Compiles templates with their translations inlined, and caches the compiled code."""
+"""Compiles templates with their messages inlined, and caches the compiled code."""
 
 from __future__ import annotations
 
 import hashlib
 import os
 import re
-from collections.abc import Iterator
 from keyword import iskeyword
 from pathlib import Path
 from types import CodeType
@@ -16,16 +15,12 @@ from jinja2.bccache import Bucket
 from jinja2.compiler import CodeGenerator, Frame, MacroRef
 from jinja2.ext import GETTEXT_FUNCTIONS
 
-from generator.core.language import translate_message
 from generator.core.language.embedded_messages import with_chinese_messages
-from generator.core.language.translate import current_language
 from generator.core.system.cache_file import read_cache, write_cache
 from generator.render.templating.escaping import escape_html
+from generator.render.templating.inlined_messages import inlined_message
 
 _PACKAGE = str(Path(__file__).parents[2])
-# The quoted message in a call such as _("Search").
-_CALL = re.compile(r"""\b_\(\s*("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')""")
-_PLACEHOLDER = re.compile(r"%(?:(%)|\(([A-Za-z_]+)\)s)")
 # Templates that are rendered for every village and get only views, never mappings: attribute access suffices.
 _VIEW_TEMPLATES = re.compile(
     r"layouts/.+|(?:_\w+|calendar|category|corrections|home|item|kind|payments|scheme|search"
@@ -86,16 +81,16 @@ class PlainCallGenerator(CodeGenerator):
 
 
 class TranslatingCodeGenerator(PlainCallGenerator):
-    """Replaces ``{{ _("…") }}`` by its translation.
+    """Replaces ``_("…")`` by its marked message, which a ``TranslatedTemplate`` translates.
 
     Output is escaped by the faster ``escape_html``. The package's village templates use plain Python
     attribute access. A county's templates keep Jinja's lookup, which reports undefined names.
     """
 
     def visit_Output(self, node: nodes.Output, frame: Frame) -> None:
-        """Write the code of an output, with its translations inlined."""
-        if frame.eval_ctx.autoescape and not frame.eval_ctx.volatile:
-            children = [inner for child in node.nodes for inner in _translated_nodes(child)]
+        """Write the code of an output. A message without placeholders joins the text around it."""
+        if _is_escaping(frame):
+            children = list(map(_as_text, node.nodes))
             node = nodes.Output(children, lineno=node.lineno, environment=node.environment)
         super().visit_Output(node, frame)
 
@@ -108,47 +103,30 @@ class TranslatingCodeGenerator(PlainCallGenerator):
         self.write(f".{node.attr}")
 
     def visit_Call(self, node: nodes.Call, frame: Frame, forward_caller: bool = False) -> None:
-        """Write the code of a call. A message within an expression is inlined as in an output."""
-        fragments = _fragments_of(node) if self.is_trusted else None
-        if fragments is None:
+        """Write the code of a call, or of the message that it would return."""
+        message = inlined_message(node) if _is_escaping(frame) else None
+        if message is None:
             super().visit_Call(node, frame, forward_caller=forward_caller)
             return
-        self.write("as_markup(concat((")
-        for fragment in fragments:
-            if isinstance(fragment, nodes.TemplateData):
-                self.write(f"{fragment.data!r}, ")
-            else:
-                self.write("escape_html(")
-                self.visit(fragment, frame)
+        self.write(f"as_markup({message.marked!r}")
+        if message.values:
+            self.write(" % {")
+            for name, value in message.values.items():
+                self.write(f"{name!r}: escape_html(")
+                self.visit(value, frame)
                 self.write("), ")
-        self.write(")))")
+            self.write("}")
+        self.write(")")
 
     @property
     def _is_view_template(self) -> bool:
         return self.is_trusted and _VIEW_TEMPLATES.fullmatch(self.name or "") is not None
 
     def _output_child_pre(self, node: nodes.Expr, frame: Frame, finalize: Any) -> None:
-        if frame.eval_ctx.autoescape and not frame.eval_ctx.volatile and finalize.src is None:
+        if _is_escaping(frame) and finalize.src is None:
             self.write("escape_html(")
         else:
             super()._output_child_pre(node, frame, finalize)
-
-
-class ParseOnceEnvironment(Environment):
-    """Parses each template once, although its overlays compile the template for every language."""
-
-    def __init__(self, **options: Any) -> None:
-        super().__init__(**options)
-        self._parsed: dict[tuple[str | None, str], nodes.Template] = {}
-
-    def compile(self, source: Any, name: str | None = None, *others: Any, **options: Any) -> Any:
-        """Return the code of a template, as Jinja does."""
-        if isinstance(source, str):
-            key = (name, source)
-            if key not in self._parsed:
-                self._parsed[key] = self.parse(source, name)
-            source = self._parsed[key]
-        return super().compile(source, name, *others, **options)
 
 
 class HashedBytecodeCache(BytecodeCache):
@@ -190,22 +168,6 @@ class HashedBytecodeCache(BytecodeCache):
         return self._folder / f"{bucket.key}.cache" if self._folder is not None else None
 
 
-class LocalisedBytecodeCache(HashedBytecodeCache):
-    """Caches compiled templates per language; a changed translation invalidates the template."""
-
-    def get_cache_key(self, name: str, filename: str | None = None) -> str:
-        """Return the key of a template: its name and the current language."""
-        language = current_language()
-        key = super().get_cache_key(name, filename)
-        return key if language is None else f"{key}-{language.code}"
-
-    def get_source_checksum(self, source: str) -> str:
-        """Return a hash of a template and of the translations that it uses."""
-        source = with_chinese_messages(source)
-        translations = [translate_message(text[1:-1]) for text in _CALL.findall(source)]
-        return hashlib.sha256("\0".join((source, *translations)).encode("utf-8")).hexdigest()
-
-
 def _memory_key(bucket: Bucket) -> tuple[type[Environment], str, str]:
     return type(bucket.environment), bucket.key, bucket.checksum
 
@@ -224,49 +186,14 @@ def _is_plain_call(call: nodes.Call) -> bool:
     return not any(iskeyword(keyword.key) for keyword in call.kwargs)
 
 
-def _translated_nodes(child: nodes.Expr) -> Iterator[nodes.Expr]:
-    """Yield the translated text and the values of a call of ``_``; any other ``child`` unchanged."""
-    fragments = _fragments_of(child)
-    yield from (child,) if fragments is None else fragments
+def _is_escaping(frame: Frame) -> bool:
+    """Return whether the output is known to be escaped at this point of a template."""
+    return frame.eval_ctx.autoescape and not frame.eval_ctx.volatile
 
 
-def _fragments_of(child: nodes.Expr) -> list[nodes.Expr] | None:
-    """Return the translated text and the values of a call of ``_``; None for any other expression."""
-    message = _message_of(child)
-    return None if message is None else _split_message(*message)
-
-
-def _message_of(child: nodes.Expr) -> tuple[str, dict[str, nodes.Expr]] | None:
-    if not isinstance(child, nodes.Call) or child.dyn_args is not None or child.dyn_kwargs is not None:
-        return None
-    if not isinstance(child.node, nodes.Name) or child.node.name != "_" or len(child.args) != 1:
-        return None
-    (text,) = child.args
-    if not isinstance(text, nodes.Const) or not isinstance(text.value, str):
-        return None
-    return translate_message(text.value), {keyword.key: keyword.value for keyword in child.kwargs}
-
-
-def _split_message(text: str, values: dict[str, nodes.Expr]) -> list[nodes.Expr] | None:
-    """Return ``text`` split at each ``%(name)s``; None if it is malformed, so that the call reports it."""
-    fragments: list[nodes.Expr] = []
-    named: set[str] = set()
-    start = 0
-    for match in _PLACEHOLDER.finditer(text):
-        percent, name = match.groups()
-        if name is not None and name not in values:
-            return None
-        before = text[start : match.start()]
-        if "%" in before:
-            return None
-        fragments.append(nodes.TemplateData(before + (percent or "")))
-        if name is not None:
-            named.add(name)
-            fragments.append(values[name])
-        start = match.end()
-    if "%" in text[start:] or named != values.keys():
-        return None
-    fragments.append(nodes.TemplateData(text[start:]))
-    return [
-        fragment for fragment in fragments if not isinstance(fragment, nodes.TemplateData) or fragment.data
-    ]
+def _as_text(child: nodes.Expr) -> nodes.Expr:
+    """Return a message without placeholders as a text of the template, and any other ``child`` unchanged."""
+    message = inlined_message(child)
+    if message is None or message.values:
+        return child
+    return nodes.TemplateData(message.marked)

@@ -25,6 +25,7 @@ from markupsafe import Markup
 from generator.core.language import N_, _, translate_message
 from generator.core.language.translate import LazyText, lazy_messages
 from generator.core.values.finding import SetupError
+from generator.render.templating.inlined_messages import TranslatedTemplate
 
 # A template may call methods of these types only; of other objects it may only read attributes.
 _VALUES = (str, Markup, int, float, Decimal, datetime.date, datetime.datetime, dict, MappingProxyType)
@@ -76,7 +77,7 @@ class TimeLimit:
             yield item
 
 
-class _TimedTemplate(jinja2.Template):
+class _TimedTemplate(TranslatedTemplate):
     """A template that is aborted when it exceeds the time limit."""
 
     def render(self, *args: Any, **kwargs: Any) -> str:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import jinja2
 import pytest
 from hypothesis import given
@@ -13,13 +15,11 @@ from markupsafe import Markup, escape
 
 from generator.core.language import translate_message as worded
 from generator.core.language.translate import FormattedMessage
-from generator.render.templating import template_compiler
+from generator.render.templating import inlined_messages
 from generator.render.templating.built_in_templates import TEMPLATES
 from generator.render.templating.escaping import escape_html
-from generator.render.templating.template_compiler import (
-    LocalisedBytecodeCache,
-    TranslatingCodeGenerator,
-)
+from generator.render.templating.inlined_messages import TranslatedTemplate
+from generator.render.templating.template_compiler import HashedBytecodeCache, TranslatingCodeGenerator
 
 VALUES = {"name": "<甲>", "safe": Markup("<b>乙</b>"), "count": 3, "none": None}
 TEXTS = (
@@ -43,6 +43,7 @@ def _environment(*, is_worded: bool) -> jinja2.Environment:
     )
     if is_worded:
         environment.code_generator_class = TranslatingCodeGenerator
+        environment.template_class = TranslatedTemplate
     environment.install_gettext_callables(  # type: ignore[attr-defined]
         worded, lambda singular, many, n: singular, newstyle=True
     )
@@ -95,19 +96,26 @@ def test_a_text_that_remembers_what_it_was_made_of_is_escaped_too() -> None:
 
 
 def test_words_are_in_the_code(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(template_compiler, "translate_message", {"首页": "Home"}.__getitem__)
+    monkeypatch.setattr(inlined_messages, "translate_message", {"首页": "Home"}.__getitem__)
     template = _environment(is_worded=True).from_string('<a>{{ _("首页") }}</a>')
     monkeypatch.undo()
     assert template.render() == "<a>Home</a>"
 
 
-def test_a_template_compiled_with_other_words_is_not_used(monkeypatch: pytest.MonkeyPatch) -> None:
-    cache = LocalisedBytecodeCache("unused")
-    source = "{{ _('首页') }} {{ _(\"a %(b)s\", b=1) }}"
-    before = cache.get_source_checksum(source)
-    assert cache.get_source_checksum(source) == before
-    monkeypatch.setattr(template_compiler, "translate_message", lambda text: {"首页": "Home"}.get(text, text))
-    assert cache.get_source_checksum(source) != before
+def test_one_compiled_template_serves_every_language(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    text = "{% macro m() %}{{ _('%(a)s，%(b)s', a=name, b=count) }}{% endmacro %}{{ _('全部') }} {{ m() }}"
+    environment = _environment(is_worded=True)
+    environment.loader = jinja2.DictLoader({"page": text})
+    environment.bytecode_cache = HashedBytecodeCache(tmp_path)
+    chinese = environment.get_template("page")
+    catalogue = {"全部": "100%%", "%(a)s，%(b)s": "%(b)s%% of %(a)s"}
+    monkeypatch.setattr(inlined_messages, "translate_message", catalogue.__getitem__)
+
+    english = environment.overlay().get_template("page")
+
+    assert chinese.render(VALUES) == "全部 &lt;甲&gt;，3"
+    assert english.render(VALUES) == "100% 3% of &lt;甲&gt;"
+    assert len(list(tmp_path.iterdir())) == 1
 
 
 @pytest.mark.parametrize(
