@@ -19,7 +19,7 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from contextvars import ContextVar
 from dataclasses import replace
 from datetime import date
-from functools import lru_cache, wraps
+from functools import cache, lru_cache, wraps
 from numbers import Number
 from string import Formatter
 from types import MappingProxyType
@@ -30,6 +30,8 @@ from generator.core.language.shipped_catalogue import chinese_text
 
 # None means simplified Chinese, which needs no further lookup.
 _translator: ContextVar[Callable[[str], str] | None] = ContextVar("translator", default=None)
+# Takes an English message, and returns what ``_translator`` makes of its Chinese text.
+_from_english: ContextVar[Callable[[str], str]] = ContextVar("from_english", default=chinese_text)
 _language: ContextVar[Language | None] = ContextVar("language", default=None)
 _terms: ContextVar[Mapping[str, str]] = ContextVar("terms", default=MappingProxyType({}))
 # The user's language is shared by all threads, unlike the current language.
@@ -56,10 +58,7 @@ def _(message: str) -> str:
     Pass only a literal, and call this where the text is used. No language is set at import time, so use ``N_``
     there.
     """
-    # Pages call this very often, so it does not go through ``translate_message``.
-    text = chinese_text(message)
-    translate = _translator.get()
-    return text if translate is None else translate(text)
+    return _from_english.get()(message)
 
 
 def pgettext(context: str, message: str) -> str:
@@ -118,15 +117,18 @@ def translate_counted(message: str, number: int) -> str:
 def translate_term(text: str, figure: str = "") -> str:
     """Return a term of the schemas or settings in the current language; a unit as it follows ``figure``."""
     language = _language.get()
-    if language is not None and figure.isdecimal() and text in language.plurals:
+    if language is None:
+        term = _terms.get().get(text, text)
+        return lazy_term(term) if _translator.get() and term else term
+    if figure and text in language.plurals and figure.isdecimal():
         return language.counted(text, int(figure))
-    if language is not None:
-        # An account and its sub-account are two terms.
-        if "-" in text and text not in language.terms and language.terms.keys() >= set(text.split("-")):
-            return " – ".join(language.terms[part] for part in text.split("-"))
-        return language.terms.get(text, text)
-    term = _terms.get().get(text, text)
-    return lazy_term(term) if term and _translator.get() else term
+    terms = language.terms
+    if text in terms:
+        return terms[text]
+    # An account and its sub-account are two terms.
+    if "-" in text and terms.keys() >= set(text.split("-")):
+        return " – ".join(terms[part] for part in text.split("-"))
+    return text
 
 
 def lazy_term(term: str) -> FormattedMessage:
@@ -206,12 +208,20 @@ def current_wording() -> tuple[Callable[[str], str] | None, Language | None]:
 def use_wording(translator: Callable[[str], str] | None, language: Language | None) -> Iterator[None]:
     """Within the block, pass messages through ``translator``, and take terms from ``language``."""
     translator_token = _translator.set(translator)
+    english_token = _from_english.set(chinese_text if translator is None else _english_reader(translator))
     language_token = _language.set(language)
     try:
         yield
     finally:
         _language.reset(language_token)
+        _from_english.reset(english_token)
         _translator.reset(translator_token)
+
+
+@lru_cache(maxsize=16)
+def _english_reader(translator: Callable[[str], str]) -> Callable[[str], str]:
+    """Return the function behind ``_``. It caches its results, because pages call it very often."""
+    return cache(lambda message: translator(chinese_text(message)))
 
 
 def use_language(language: Language | None) -> AbstractContextManager[None]:
