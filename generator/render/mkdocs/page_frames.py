@@ -16,7 +16,7 @@ from typing import NamedTuple
 from generator.core.system.cache_file import read_cache, write_cache
 from generator.render.mkdocs.site_menu import PLACEHOLDER, FrameKey, Menu
 
-# A village uses a menu for each category and language, and each menu has up to 40 kB of frames.
+# A village uses a few dozen menus, and each menu has up to 40 kB of frames.
 _MAX_MENUS = 256
 
 
@@ -37,15 +37,18 @@ class PageFrame(NamedTuple):
         """Return the frame in which ``gaps`` stand between ``texts``."""
         return cls(tuple(map(str.encode, texts)), tuple(gaps))
 
-    def around(self, inner: PageFrame, gap: str) -> PageFrame:
-        """Return this frame with ``inner`` in place of ``gap``, which it has once."""
+    def around(self, inner_frames: Iterable[PageFrame], gap: str) -> PageFrame:
+        """Return this frame with the ``inner_frames`` in place of ``gap``, which it has once."""
         place = self.gaps.index(gap)
-        inserted = list(inner.parts)
-        inserted[0] = self.parts[place] + inserted[0]
-        inserted[-1] += self.parts[place + 1]
-        parts = (*self.parts[:place], *inserted, *self.parts[place + 2 :])
-        gaps = (*self.gaps[:place], *inner.gaps, *self.gaps[place + 1 :])
-        return PageFrame(parts, gaps)
+        before = PageFrame(self.parts[: place + 1], self.gaps[:place])
+        after = PageFrame(self.parts[place + 1 :], self.gaps[place + 1 :])
+        parts = [b""]
+        gaps: list[str] = []
+        for frame in (before, *inner_frames, after):
+            parts[-1] += frame.parts[0]
+            parts += frame.parts[1:]
+            gaps += frame.gaps
+        return PageFrame(tuple(parts), tuple(gaps))
 
     def fill(self, values: Mapping[str, str]) -> bytes:
         """Return the page (UTF-8); ``values`` are finished HTML and are inserted unchanged."""

@@ -1,8 +1,7 @@
 """Wraps finished content in Material's layout; one page frame is rendered once for many pages.
 
-The side menu differs much more between villages than the rest of a frame, so the built-in theme renders the
-two separately. Pages share a side menu if they show the same part of the menu, so that theme must list only
-the items of a page's own category. With custom templates, pages share a frame only if their whole menu is
+The side menu differs much more between villages than the rest of a frame, so the built-in theme renders each
+of its top-level entries separately. With custom templates, pages share a frame only if their whole menu is
 the same.
 
 A "frame" is a page's HTML with placeholders ("gaps") for its content, its title and its addresses. A page's
@@ -27,10 +26,12 @@ from generator.core.values.site import File, Page, Site, SiteEdition
 from generator.render.mkdocs.mkdocs_config import NOTHING, short_name, site_address, with_names
 from generator.render.mkdocs.page_frames import FrameFiles, FrameStore, PageFrame
 from generator.render.mkdocs.site_menu import (
+    ELSEWHERE,
     FEED,
     NOT_FOUND_PAGE,
     FrameKey,
     Menu,
+    MenuItem,
     frame_key,
     placeholder,
 )
@@ -57,8 +58,9 @@ class _SiteState:
     name: str
     menu: Menu
     addresses: frozenset[str]
-    # The side menu of each section. It is empty if the side menu is not rendered separately.
-    side_menus: Mapping[str | None, Menu]
+    # The side menu's entries, each with its frame for the pages of the other entries. The list is empty if
+    # the side menu is not rendered separately.
+    items: list[tuple[MenuItem, PageFrame]]
     feeds: frozenset[str]
     frames: dict[FrameKey, PageFrame] = field(default_factory=dict)
 
@@ -81,7 +83,7 @@ class PageRenderer:
         files = FrameFiles(cache, "frames", setup_digest) if cache is not None and setup_digest else None
         self._files = files
         self._frames = FrameStore(files)
-        self._side_menus = FrameStore(files._replace(kind="menus") if files is not None else None)
+        self._menu_items = FrameStore(files._replace(kind="menus") if files is not None else None)
         self._loaded_template = self._load_template() if files is None else None
         self._translation_files: dict[str, str] = {}
         self._site_state: _SiteState | None = None
@@ -191,26 +193,33 @@ class PageRenderer:
     def keep(self) -> None:
         """Write the new page frames to the cache."""
         self._frames.keep()
-        self._side_menus.keep()
+        self._menu_items.keep()
 
     def _state_of(self, site: Site) -> _SiteState:
         if self._site_state is None or self._site_state.site is not site:
             menu = Menu.of(site)
+            items = []
             # A custom template, like the audit site, may show the whole menu on every page.
-            side_menus = menu.by_section() if menu.is_public and self._has_stock_theme else {}
+            if menu.is_public and self._has_stock_theme:
+                items = [(item, self._item_frame(item.closed, ELSEWHERE)) for item in menu.items()]
             self._site_state = _SiteState(
-                site, short_name(site), menu, menu.addresses(), side_menus, feed_addresses(site)
+                site, short_name(site), menu, menu.addresses(), items, feed_addresses(site)
             )
         return self._site_state
 
     def _frame(self, state: _SiteState, key: FrameKey) -> PageFrame:
-        if not state.side_menus:
+        if not state.items:
             return self._frames.frame(state.menu, key, self._render_frame)
-        menu = state.side_menus[key.section]
-        side_menu = self._side_menus.frame(menu, key.of_side_menu(), self._render_side_menu)
+        item_frames = []
+        for item, closed in state.items:
+            is_open = item.has_page(key)
+            item_frames.append(self._item_frame(item.whole, key.of_side_menu()) if is_open else closed)
         render = partial(self._render_frame, side_menu=placeholder(_SIDE_MENU))
-        outer = self._frames.frame(menu.tabs(key.section), key, render)
-        return outer.around(side_menu, _SIDE_MENU)
+        outer = self._frames.frame(state.menu.tabs(key.section), key, render)
+        return outer.around(item_frames, _SIDE_MENU)
+
+    def _item_frame(self, menu: Menu, key: FrameKey) -> PageFrame:
+        return self._menu_items.frame(menu, key, self._render_menu_item)
 
     def _render_frame(self, menu: Menu, key: FrameKey, side_menu: str = "") -> str:
         """Return the HTML of a frame, in which ``side_menu``, if given, replaces the menu's entries."""
@@ -219,8 +228,9 @@ class PageRenderer:
         base = placeholder("base")
         return html.replace(f"{base}/", base)
 
-    def _render_side_menu(self, menu: Menu, key: FrameKey) -> str:
-        return self._template.render_menu(menu.entries, key.section, self._variables(menu, key))
+    def _render_menu_item(self, menu: Menu, key: FrameKey) -> str:
+        (entry,) = menu.entries
+        return self._template.render_menu_item(entry, key.section, self._variables(menu, key))
 
     def _variables(self, menu: Menu, key: FrameKey, side_menu: str = "") -> dict[str, object]:
         """Return the template variables of a frame, with placeholders for all that differs between pages."""

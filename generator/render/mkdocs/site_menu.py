@@ -61,26 +61,14 @@ class Menu(NamedTuple):
         """Return every address that the menu leads to."""
         return frozenset(_addresses(self.entries))
 
-    def by_section(self) -> dict[str | None, Menu]:
-        """Return for each address, and for None, as much of the menu as the built-in theme shows there.
-
-        A public page lists the children of its own entry only. Villages with different items can therefore
-        share the frames of each category in which they agree.
-        """
-        closed = [NavEntry(entry.title, entry.url) for entry in self.entries]
-        # For each address, the positions of the top-level entries whose children are shown there.
-        holders: dict[str | None, tuple[int, ...]] = {None: ()}
-        for place, entry in enumerate(self.entries):
-            for address in _addresses((entry,)):
-                holders[address] = holders.get(address, ()) + ((place,) if entry.children else ())
-        menus = {}
-        for places in set(holders.values()):
-            entries = (
-                self.entries[place] if place in places else nav_entry
-                for place, nav_entry in enumerate(closed)
-            )
-            menus[places] = self._replace(entries=tuple(entries))
-        return {section: menus[places] for section, places in holders.items()}
+    def items(self) -> list[MenuItem]:
+        """Return each top-level entry as a menu of its own, which villages with different items can share."""
+        items = []
+        for entry in self.entries:
+            whole = self._replace(entries=(entry,))
+            closed = self._replace(entries=(NavEntry(entry.title, entry.url),))
+            items.append(MenuItem(whole, closed, whole.addresses()))
+        return items
 
     def tabs(self, section: str | None) -> Menu:
         """Return as much of the menu as the built-in theme reads outside the side menu, in ``section``."""
@@ -96,6 +84,18 @@ class Menu(NamedTuple):
                 children = (NavEntry("", str(section)),) if is_current else ()
                 entries[place] = NavEntry(entry.title, entry.url, children)
         return self._replace(entries=tuple(entries))
+
+
+class MenuItem(NamedTuple):
+    """A top-level entry with its children, which only its own pages show, and without them."""
+
+    whole: Menu
+    closed: Menu
+    addresses: frozenset[str]
+
+    def has_page(self, key: FrameKey) -> bool:
+        """Return whether the entry leads to the page with this ``key``, or to its section."""
+        return key.section in self.addresses or (key.is_home and self.whole.home in self.addresses)
 
 
 class FrameKey(NamedTuple):
@@ -118,6 +118,10 @@ class FrameKey(NamedTuple):
     def of_side_menu(self) -> FrameKey:
         """Return this key with only the fields that the side menu depends on."""
         return FrameKey(self.section, self.is_section, self.is_home, self.is_lost, repeats_heading=False)
+
+
+# The key of a side menu's entry on a page that belongs to another entry.
+ELSEWHERE = FrameKey(section=None, is_section=False, is_home=False, is_lost=False, repeats_heading=False)
 
 
 def frame_key(

@@ -125,10 +125,10 @@ class ThemeTemplate:
             return html
         return without_script_markup(html)
 
-    def render_menu(self, nav: Sequence[NavEntry], section: str | None, context: dict[str, object]) -> str:
-        """Return the entries of the side menu, as ``render`` has them if the county has no templates."""
+    def render_menu_item(self, entry: NavEntry, section: str | None, context: dict[str, object]) -> str:
+        """Return one entry of the side menu, as ``render`` has it if the county has no templates."""
         macros = self.environment.get_template(_MENU).make_module(context)
-        return str(macros.entries(nav, section))  # type: ignore[attr-defined]
+        return str(macros.item(entry, section))  # type: ignore[attr-defined]
 
     def _render_main(
         self, environment: jinja2.Environment, custom: CountyTheme, context: Mapping[str, object]

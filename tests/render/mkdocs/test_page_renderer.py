@@ -90,14 +90,14 @@ def test_villages_with_different_items_each_get_their_own_menu(root: Path, setti
         assert _print_all(page_renderer, site) == expected
 
 
-def test_villages_share_the_side_menu_of_each_category_in_which_they_agree(root: Path, settings: Settings):
+def test_villages_share_each_entry_of_the_side_menu_in_which_they_agree(root: Path, settings: Settings):
     page_renderer = PageRenderer(root, settings)
 
     for number, item in enumerate(("roads", "wells", "roads")):
         _print_all(page_renderer, _with_projects(village_named(f"{number}村", f"v{number}/"), item))
 
-    # No category is open, or that of money, or that of projects with one of the two items.
-    assert len(page_renderer._side_menus._frames) == 4
+    # There are five closed entries, the open one of money, and that of projects with each of the two items.
+    assert len(page_renderer._menu_items._frames) == 8
 
 
 def test_a_category_without_a_tab_needs_no_frames_of_its_own(root: Path, settings: Settings, village: Site):
