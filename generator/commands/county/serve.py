@@ -53,9 +53,13 @@ def serve(root: Path, as_of: date | None, port: int) -> None:
         return county
 
     def rebuild(first_pages: PagesWritten) -> None:
+        # The readers are slow to import, and the start of an unchanged county needs none.
+        from generator.read.tables.recent_tables import remembering_tables
+
         # Half-written settings are normal during editing, so the server stays up.
         try:
-            preview(first_pages)
+            with remembering_tables():
+                preview(first_pages)
         except SetupError as error:
             warn(_("Error in the settings: {problem}").format(problem=error))
 

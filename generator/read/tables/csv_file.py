@@ -26,6 +26,7 @@ from generator.read.formats.csv_text import format_csv
 from generator.read.formats.decode_text import UTF_8, decode
 from generator.read.formats.yaml_table import YamlTable, as_csv, yaml_table
 from generator.read.tables.canonical_form import plain_columns, read_canonical
+from generator.read.tables.recent_tables import TableRequest, read_once
 from generator.read.tables.row_doubts import (
     BESIDE_THE_ROWS,
     NOTE,
@@ -278,10 +279,15 @@ def _read_saved(
     entries: Collection[int] = (),
     limits: ReadLimits = LIMITS,
 ) -> SavedTable:
+    return read_once(_read_fully, TableRequest(text, file, reader, village, tuple(entries), limits))
+
+
+def _read_fully(request: TableRequest) -> SavedTable:
     # The full table reader is slow to load, and plain files do not need it.
     from generator.read.tables.committed_table import read_committed
     from generator.read.tables.committed_trial_balance import trial_balance_findings
 
+    text, file, reader, village, entries, limits = request
     saved = read_committed(text, file, reader, village, entries, limits)
     if reader.schema.account_field and (refusal := trial_balance_findings(text, file)):
         return replace(saved, mistakes=refusal)

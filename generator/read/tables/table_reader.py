@@ -88,6 +88,25 @@ class TableReader:
         unique = ((field.name,) for field in schema.fields if field.constraints.get("unique") is True)
         self._unique_keys = dict.fromkeys((schema.primary_key, *unique) if schema.primary_key else unique)
 
+    def __eq__(self, other: object) -> bool:
+        """Return whether both read a file alike, even if their schemas were loaded separately."""
+        return isinstance(other, TableReader) and self._arguments() == other._arguments()
+
+    def __hash__(self) -> int:
+        return hash(self.schema.primary_key)
+
+    def _arguments(self) -> tuple[object, ...]:
+        """Return every argument of the constructor."""
+        return (
+            self.schema,
+            self.hides_values,
+            tuple(self.mappings),
+            self.reads_titled_books,
+            self.reads_owner_in_any_title,
+            self.allows_partial_matches,
+            self.has_earlier_units,
+        )
+
     @cached_property
     def vocabulary(self) -> Vocabulary:
         """Return the accepted spellings of the headings; built lazily, as canonical files need none."""
