@@ -78,6 +78,7 @@ from generator.read.folders.stored_files import (
     book_path,
     canonical_path,
     format_of,
+    name_rank,
     record_key,
     short_book_path,
 )
@@ -434,7 +435,7 @@ def _deleted_files(
     timeline: Timeline,
     config: CountyConfig,
     public: _VersionsByRecord,
-    present: Container[str],
+    present: Mapping[str, _CurrentFile],
 ) -> Iterator[PublishedFile]:
     """Yield the records that were published and have been deleted."""
     posted = _posting_days(checked_village)
@@ -464,9 +465,11 @@ def _deleted_files(
     for path, versions in timeline.by_path.items():
         if len(versions) < 2 or versions[-1].blob:
             continue
-        # A file that names a book was a further record of its period, if another file has the period's name.
-        unique_path = book_path(path) if record_of(path) in present else path
-        if record_of(unique_path) in present or record_of(unique_path) in public:
+        # The file that has the period's name today. If it ranks lower, it only inherited that name.
+        main = present.get(record_of(path))
+        was_further = main is not None and name_rank(main.resource.path) < name_rank(path)
+        unique_path = book_path(path) if was_further else path
+        if record_of(unique_path) in public or (was_further and record_of(unique_path) in present):
             continue
         if path.endswith(COMMITMENT_SUFFIX) or versions[-1].since > last or not path.startswith(f"{folder}/"):
             continue

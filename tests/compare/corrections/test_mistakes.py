@@ -186,6 +186,18 @@ def test_deleting_the_posted_file_of_a_named_book_is_a_correction(tmp_path: Path
     assert [file for file, _amount in county.mistakes()] == [named_book]
 
 
+def test_deleting_a_posted_ledger_is_a_correction_although_a_group_s_file_stays(tmp_path: Path):
+    corrections = Corrections(tmp_path / "county")
+    county = County(corrections)
+    county.register(*POSTINGS, posting("财务收支", "2026-10--book-group-1"))
+    county.change("2026-10-09", {"finance/2026-10 一组.csv": group_book(40).replace("2026-09", "2026-10")})
+
+    (corrections.county.root / "content/yunxi/liuhe" / OCTOBER).unlink()
+    county.change("2026-10-11", {})
+
+    assert [file for file, _amount in county.mistakes()] == [OCTOBER]
+
+
 def move_gravel(county: County, *others: str) -> None:
     """Publish a payment in September, and then move it to October, which also gains the ``others``."""
     repair = "20,修渠,村集体,银行,维修养护,,320.00,"
