@@ -19,7 +19,6 @@ from generator.core.values.names import names_in
 from generator.core.values.resource import WORDS, Resource
 from generator.core.values.site import File, file_name
 from generator.core.values.table import Table
-from generator.read.documents.document_yaml import document_text, field_name
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX, format_of
 from generator.read.formats.csv_text import format_csv
 from generator.read.registers.commitment_file import commitment_bytes
@@ -209,6 +208,9 @@ def _document_bytes(resource: Resource, language: str) -> bytes:
     """Return a document's own file, or what is shown of it if that has other keys or is not YAML."""
     if resource.table.written is None and not (language == ENGLISH and resource.committed):
         return resource.committed or b""
+    # Most documents are published as they were committed, and this module loads their readers.
+    from generator.read.documents.document_yaml import document_text, field_name
+
     fields = {name: cells[0] for name, cells in resource.table.texts.items()}
     notes = resource.item.schema.name_of("text") or ""
     if notes in fields:

@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import re
 from functools import lru_cache
+from typing import TYPE_CHECKING
 
 from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.finding import SetupError
-from generator.core.values.item import DisclosureItem, Field
+
+# The scan of a commit's message needs these headings, but no schema.
+if TYPE_CHECKING:
+    from generator.core.values.item import DisclosureItem, Field
 
 # How a list may show names during its display period, and after it.
 NAMES_DURING = ("full", "mask")
