@@ -119,6 +119,11 @@ def test_an_entry_that_moves_to_another_owner_keeps_its_reason_through_a_split(t
     assert_agreement(tmp_path_factory, "carrying", [["move_to_other_owner"], ["split_by_account"]], seed=7156)
 
 
+def test_an_entry_that_is_deleted_after_a_split_has_the_reason_of_the_deletion(tmp_path_factory):
+    # This seed deletes an entry that the split has moved to the second part.
+    assert_agreement(tmp_path_factory, "carrying", [["split_by_date"], ["delete_row"]], seed=92)
+
+
 def assert_agreement(factory: pytest.TempPathFactory, kind: str, groups, seed: int) -> None:
     county_class, make_county, make_village = COUNTIES[kind]
     county = county_class(as_first_made(factory, make_county))

@@ -51,7 +51,10 @@ Read = Callable[[str], bytes | None]
 
 
 class _Cell(NamedTuple):
-    """A value written to a cell. The row is identified by ``name``, since row numbers differ by branch."""
+    """A value written to a cell. The row is identified by ``name``, since row numbers differ by branch.
+
+    The deletion of a row has no ``column``.
+    """
 
     part: str
     name: str
@@ -183,6 +186,9 @@ def _writers(
         touched += _under_new_names(touched, changes)
         cells = list(_written(changes))
         for _row, _column, cell, repaired in cells:
+            if version.reason and not cell.column:
+                # A row that is deleted again had only moved to another file, or had been put back.
+                writers.pop(cell, None)
             if cell not in writers:
                 touched.append((version, cell._replace(value="")))
             is_repair = (is_broken or is_document) and _appears_in(cell.value, rewritten)
