@@ -62,7 +62,7 @@ class LoadedConfig:
     warnings: tuple[str, ...] = ()
 
 
-def read_config(root: Path, program: ProgramState | None = None) -> LoadedConfig:
+def read_config(root: Path, program_digest: str = "") -> LoadedConfig:
     """Return the configuration below ``root``, read from its files; raises SetupError."""
     from generator.check.registry import require_valid_checks
     from generator.core.config.own_site.mkdocs_file import MkDocsFile
@@ -78,7 +78,7 @@ def read_config(root: Path, program: ProgramState | None = None) -> LoadedConfig
             "These files were not published, because neither mkdocs.yml nor its pages use them: {files}"
         )
         warnings += (notice.format(files=mask_digits(printable(join_list(mkdocs_file.left_out)))),)
-    return LoadedConfig(config, config_digest(root, program), engine_version(), warnings)
+    return LoadedConfig(config, config_digest(root, program_digest), engine_version(), warnings)
 
 
 def cached_config(
@@ -94,7 +94,7 @@ def cached_config(
     loaded = _config_in(cache, key)
     if loaded is None:
         with lazy_messages():  # cached warnings may later be printed in another language
-            loaded = read_config(root, program)
+            loaded = read_config(root, program.content_digest())
         # Do not cache the result if the private content folder is missing (it may be back next time), or if a
         # file changed while it was being read.
         if key and not loaded.config.settings.lists.is_missing and key == config_key(root, before, program):
@@ -151,13 +151,13 @@ def copied_histories(root: Path) -> tuple[CacheDatabase, str] | None:
     """
     path = BuildPaths.below(root).cache
     if path.is_file():
-        program = engine_state()
-        with suppress(DamagedCacheError), open_database(path, program, read_only=True) as cache:
+        with suppress(DamagedCacheError), open_database(path, read_only=True) as cache:
             copy = memory_database()
             for kind in _HISTORIES:
                 for name, value in cache.items(kind):
                     copy.put(kind, name, value)
-            return copy, config_digest(root, program)
+            # The cache knows the program's digest, which would otherwise take reading all of its files.
+            return copy, config_digest(root, cache.program)
     return None
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from generator import SHIPPED_FOLDER
 from generator.core.config.rule_files import RULE_FOLDERS, uses_built_in
 from generator.core.git.queries import LastCommits
-from generator.core.system.loaded_program import ProgramState, engine_state
+from generator.core.system.loaded_program import engine_state
 from generator.core.system.program_files import files_digest
 from generator.core.values.publication_log import SET_UP_PATHS
 from generator.core.values.receipt import digests_in
@@ -36,13 +36,13 @@ class VillageDigest:
     records: str = ""
 
 
-def config_digest(root: Path, program: ProgramState | None = None) -> str:
+def config_digest(root: Path, program_digest: str = "") -> str:
     """Return the hash of schemas, settings, theme, mkdocs.yml, the engine itself and its libraries.
 
     The lists of reviewers and of allowed signers are left out, because no page uses them. A caller that has
-    the ``engine_state`` already passes it as ``program``.
+    the content digest of the ``engine_state`` already passes it as ``program_digest``.
     """
-    engine = (program or engine_state()).content_digest().encode()
+    engine = (program_digest or engine_state().content_digest()).encode()
     parts = engine + files_digest(root, SET_UP_PATHS, _REVIEWER_LISTS)
     parts += built_in_digest(root)
     return hashlib.blake2b(parts, digest_size=16).hexdigest()
