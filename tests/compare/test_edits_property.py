@@ -321,9 +321,14 @@ class Trial:
     def _missing_reasons(self, report: Report) -> Iterator[str]:
         """Require the reason of the last commit that touched each corrected fact."""
         reasons = {}
-        for commit, step, gone in zip(self._commits, self._steps, self._gone_before, strict=False):
-            visible = _visible(step, gone) if self._county.has_log else step
-            reasons |= {change.key: commit.reason for change in visible.corrections}
+        before = self._states[0]
+        # A leak is undone by the next commit, which has the same reason, so together they are one step.
+        for commit in (commit for commit in self._commits if not commit.has_leak):
+            step = predict(before, commit.village)
+            if self._county.has_log:
+                step = _visible(step, _left_their_files(self._states[0], before))
+            reasons |= {change.key: commit.reason for change in step.corrections}
+            before = commit.village
         explained = (
             correction
             for correction in self._expected.corrections
