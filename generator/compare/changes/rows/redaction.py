@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
-from functools import lru_cache, partial
+from functools import partial
 from typing import TypeVar
 
 from generator.compare.changes.rows.file_diff import FileChanges, TableChange
@@ -175,14 +175,7 @@ def redact_table(table: TextTable, titles: Sequence[str] = ()) -> TextTable:
 
 def _row(row: RowAt, names: Sequence[str], titles: Sequence[str] = ()) -> RowAt:
     row = _row_without_names(row, names, titles)
-    personal = {index for index, cell in enumerate(row.cells) if cell and _is_personal(cell, names[index])}
-    return _hide(row, personal)
-
-
-# A cell is judged in a table's difference, in its manual changes and in the table itself.
-@lru_cache(maxsize=4_096)
-def _is_personal(text: str, heading: str) -> bool:
-    return bool(detect(text, heading))
+    return _hide(row, {index for index, cell in enumerate(row.cells) if cell and detect(cell, names[index])})
 
 
 def _change(change: RowChange, names: Sequence[str]) -> RowChange:
@@ -191,7 +184,7 @@ def _change(change: RowChange, names: Sequence[str]) -> RowChange:
 
 
 def _cell(cell: CellChange) -> CellChange:
-    return _hide_texts(cell, lambda text: _is_personal(text, cell.column))
+    return _hide_texts(cell, lambda text: detect(text, cell.column))
 
 
 def redacted(changes: FileChanges) -> FileChanges:
