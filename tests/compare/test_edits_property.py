@@ -64,6 +64,7 @@ MIXTURES = {
     "redated totals have a new amount": [["change_batch_total", "redate_totals"]],
     "a redated list has another recipient": [["redate_list", "replace_recipient"]],
     "a redated list has a new amount": [["redate_list", "change_listed_amount"]],
+    "a list has a new amount after it was redated": [["redate_list"], ["change_listed_amount"]],
     "a stored sub-account moves in a split": [["move_to_other_account", "split_by_date", "change_amount"]],
     "a book with a new owner has a new amount": [["rename_owners_file", "change_amount_in_named_file"]],
     "a group's file goes after another's came": [["split_by_owner"], ["withdraw_ledger"]],

@@ -4,15 +4,11 @@ from __future__ import annotations
 
 import os
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from generator.commands.terminal import warn
 from generator.core.config.staff_language import county_around
 from generator.core.git.run_git import try_git
 from generator.core.language import _, join_texts
-
-if TYPE_CHECKING:
-    from generator.read.folders.shown_files import ShownFiles
 
 _MOST_NAMED = 5
 # The files that say how a village's other files are read.
@@ -41,8 +37,9 @@ def remind_of_reason(top: Path, message: Path) -> None:
     from generator.read.folders.shown_files import ShownFiles
 
     shown = ShownFiles(root / LOG)
-    names = (path.relative_to(root).as_posix() for path in paths if path.is_relative_to(root))
-    if not any(_may_be_online(name, shown) for name in names):
+    # Any file of a folder may have been published under another name or period.
+    folders = {path.parent.relative_to(root).as_posix() for path in paths if path.is_relative_to(root)}
+    if not any(map(shown.online_in, folders)):
         return
     # The reasons for what a merge brings are in the merged commits.
     if try_git(top, "rev-parse", "--verify", "--quiet", "MERGE_HEAD").stdout:
@@ -64,16 +61,3 @@ def remind_of_reason(top: Path, message: Path) -> None:
             "which villagers will see"
         )
         warn(reminder.format(files=join_texts(", ", named)))
-
-
-def _may_be_online(path: str, shown: ShownFiles) -> bool:
-    """Return whether a file affects the site. Its rows may have been published in another file."""
-    from generator.core.values.period import read_stem
-    from generator.read.folders.stored_files import record_stem
-
-    online = shown.online_in(path.rpartition("/")[0])
-    if path.endswith(_READING_FILES):
-        return bool(online)
-    stem = record_stem(path)
-    others = filter(None, map(record_stem, online))
-    return bool(stem) and any(read_stem(stem)[0].overlaps(read_stem(other)[0]) for other in others)
