@@ -5,6 +5,16 @@ from __future__ import annotations
 import gc
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import cache
+
+
+@cache
+def skip_loaded_objects() -> None:
+    """Keep the collector from visiting the modules and schemas loaded so far, which live until the end.
+
+    Only the first call has an effect, because a later one would keep the garbage of earlier builds for ever.
+    """
+    gc.freeze()
 
 
 @contextmanager

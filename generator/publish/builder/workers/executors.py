@@ -31,6 +31,7 @@ class ProcessPool(NamedTuple):
         if not tasks:
             return
         # Imported here so that a build without jobs does not load the readers and templates.
+        from generator.core.system.gc_pause import skip_loaded_objects
         from generator.core.system.parallel_map import parallel_map
         from generator.publish.builder.village_builder import VillageBuilder
         from generator.render.mkdocs.page_renderer import PageRenderer
@@ -43,6 +44,7 @@ class ProcessPool(NamedTuple):
             PageRenderer(config.root, config.settings, context.templates, context.setup).preload()
         if context.has_audit_site or (context.is_audit_next and has_new_village):
             context.audit_step.preload()
+        skip_loaded_objects()
         yield from parallel_map(
             _attempt,
             tasks,
