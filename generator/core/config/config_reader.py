@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Set
 from contextlib import AbstractContextManager
 from datetime import date
@@ -14,13 +13,14 @@ from typing import Any, NoReturn
 from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.config.strict_yaml.yaml_result import YamlText
 from generator.core.language import N_, WORDING, _, join_list, join_texts, pgettext, translate_message
+from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.finding import SetupError
 from generator.core.values.setup_errors import noting
 from generator.core.values.size_limits import oversized_finding
 
 _INTEGER_DIGITS = 6
-_CHINESE_QUOTES = re.compile("[“”‘’＂＇]")
-_DASH = re.compile("[-－—–−•·](?![0-9])")
+_CHINESE_QUOTES = lazy_regex("[“”‘’＂＇]")
+_DASH = lazy_regex("[-－—–−•·](?![0-9])")
 
 
 # The web app reloads the configuration often, and a commit's privacy scan reads schemas too, so parsed texts

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import os
-import re
 import shutil
 import signal
 import subprocess
@@ -17,6 +16,7 @@ from pathlib import Path
 from typing import IO
 
 from generator.core.language import _
+from generator.core.system.lazy_regex import lazy_regex
 from generator.core.system.run_program import environment, not_installed, run_program
 from generator.core.values.finding import HaltError, SetupError
 
@@ -48,17 +48,17 @@ _SETTINGS = (
 _FIXED_OPTIONS = ("--no-optional-locks", *(word for setting in _SETTINGS for word in ("-c", setting)))
 _PIECE = 65_536
 # Git's errors about a damaged index, damaged lookup files and damaged objects.
-_BAD_INDEX = re.compile(r"index file (corrupt|smaller)|unknown index entry|\.git/index\b(?!\.lock)")
-_LOOKUP_FILES = re.compile("multi-pack-index|commit-graph")
-_UNREADABLE = re.compile("corrupt|inflate|unable to (read|unpack)|bad tree|could not parse|missing blob")
-_DAMAGE = re.compile(f"{_BAD_INDEX.pattern}|{_LOOKUP_FILES.pattern}|{_UNREADABLE.pattern}|bad object")
-_LOCKED = re.compile(r"Unable to create '(.+\.lock)': File exists")
-_GONE = re.compile("not a git repository: (.+)")
-_BAD_CONFIG = re.compile("bad (boolean |numeric )?config")
+_BAD_INDEX = lazy_regex(r"index file (corrupt|smaller)|unknown index entry|\.git/index\b(?!\.lock)")
+_LOOKUP_FILES = lazy_regex("multi-pack-index|commit-graph")
+_UNREADABLE = lazy_regex("corrupt|inflate|unable to (read|unpack)|bad tree|could not parse|missing blob")
+_DAMAGE = lazy_regex(f"{_BAD_INDEX.pattern}|{_LOOKUP_FILES.pattern}|{_UNREADABLE.pattern}|bad object")
+_LOCKED = lazy_regex(r"Unable to create '(.+\.lock)': File exists")
+_GONE = lazy_regex("not a git repository: (.+)")
+_BAD_CONFIG = lazy_regex("bad (boolean |numeric )?config")
 # Its errors about a partial clone, and about a repository of another user.
-_PARTIAL_CLONE = re.compile("promisor remote")
-_FOREIGN = re.compile(r"dubious ownership in repository at '(.+)'|unsafe repository \('(.+)' is owned")
-_CANNOT_READ = re.compile(
+_PARTIAL_CLONE = lazy_regex("promisor remote")
+_FOREIGN = lazy_regex(r"dubious ownership in repository at '(.+)'|unsafe repository \('(.+)' is owned")
+_CANNOT_READ = lazy_regex(
     "|".join(regex.pattern for regex in (_UNREADABLE, _BAD_CONFIG, _GONE, _PARTIAL_CLONE, _FOREIGN))
 )
 

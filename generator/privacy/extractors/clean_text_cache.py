@@ -14,11 +14,11 @@ _FRAGMENT_START = lazy_regex(
     r"(?=<(?:tr|p|li|h[1-6]|nav|aside|section|header|footer|table|thead|tbody|div|ul|ol|dl|dt|dd|figure|main"
     r"|head|body|meta|link|script|details|summary|label|form|svg|g|text)\b)"
 )
-_MULTILINE_ROW = re.compile(r"<(?:tr|td|th)\b[^>]*>\s*\n")
+_MULTILINE_ROW = lazy_regex(r"<(?:tr|td|th)\b[^>]*>\s*\n")
 _MIN_LINES = 20
 # A line break inside a number: its lines must stay in one fragment.
-_BROKEN_NUMBER = re.compile(r"\n(?<=[\d\s-]\n)[ \t-]*+\d")
-_IN_TABLE = re.compile("</?t[dr]", re.IGNORECASE)
+_BROKEN_NUMBER = lazy_regex(r"\n(?<=[\d\s-]\n)[ \t-]*+\d")
+_IN_TABLE = lazy_regex("</?t[dr]", re.IGNORECASE)
 # Each page carries its own digest, which is no personal number. A manifest's digests have no label; four
 # letters distinguish them from a run of digits.
 _DIGEST = lazy_regex(r"sha256[\"': -]{0,4}[0-9a-f]{64}(?![0-9a-f])")

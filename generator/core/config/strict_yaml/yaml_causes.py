@@ -8,6 +8,7 @@ from collections.abc import Callable, Container, Iterator, Sequence
 
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.language import N_
+from generator.core.system.lazy_regex import lazy_regex
 
 Spot = tuple[int, int]
 """A zero-based line and column."""
@@ -16,20 +17,20 @@ CHINESE_COLON = N_("is followed by a full-width colon")
 _SIZE_LIMIT = 100_000
 _TRIES = 400
 _LINES_BACK = 4
-_INDENT = re.compile(r"[^\S\n]*")
+_INDENT = lazy_regex(r"[^\S\n]*")
 # A list item whose hyphen lacks its space, or that begins with another dash or a bullet.
-_DASH = re.compile(r"(\s*)(?:-(?![-0-9\s])|[－—–−•·●▪]+\s*)(?=\S)")
+_DASH = lazy_regex(r"(\s*)(?:-(?![-0-9\s])|[－—–−•·●▪]+\s*)(?=\S)")
 # A key with a wrong colon, as in "name：x" or "name:x". The groups are indent, key, colon and value.
-_KEY = re.compile(
+_KEY = lazy_regex(
     r"(\s*(?:- +)*)([^\s:：#\"'\[\]{}-][^:：\[\]{}]{0,60}?)\s*(：\s*|:[^\S ]\s*|:(?=[^\s:]))(.*)"
 )
 # Any line with a value. The groups are all that precedes the value, the key, and the value.
-_VALUE = re.compile(r"(\s*(?:- +)*(?:([^\s:#\"'\[{-][^:]{0,60}?): +)?)(\S(?:.*\S)?)\s*")
+_VALUE = lazy_regex(r"(\s*(?:- +)*(?:([^\s:#\"'\[{-][^:]{0,60}?): +)?)(\S(?:.*\S)?)\s*")
 # The lookbehind avoids retrying inside a run of blanks, which may be thousands long.
-_COMMA = re.compile(r"(?<!\s)\s*，\s*")
-_COLON = re.compile(r"(?<!\s)\s*：\s*")
-_BLOCK = re.compile(r"[|>][-+0-9]{0,2}\s*(?:#.*)?$")
-_COMPLETE_SCALAR = re.compile(r"\"(?:[^\"\\]|\\.)*\"|'(?:[^']|'')*'|[|>][-+0-9]{0,2}")
+_COMMA = lazy_regex(r"(?<!\s)\s*，\s*")
+_COLON = lazy_regex(r"(?<!\s)\s*：\s*")
+_BLOCK = lazy_regex(r"[|>][-+0-9]{0,2}\s*(?:#.*)?$")
+_COMPLETE_SCALAR = lazy_regex(r"\"(?:[^\"\\]|\\.)*\"|'(?:[^']|'')*'|[|>][-+0-9]{0,2}")
 _CLOSING_BRACKETS = {"[": "]", "{": "}"}
 _SPECIAL = "[]{}&*!|>%@`,?\"'#-"
 

@@ -18,16 +18,16 @@ _TOKEN = lazy_regex(
     r"|(?P<general>General|G/通用格式)|E[+-](?P<exponent>[0#?]+)|(?P<digit>[0#?])|(?P<other>.)",
     re.IGNORECASE | re.DOTALL,
 )
-_CONDITION = re.compile(r"(<=|>=|<>|<|>|=)(-?(?:[0-9]+\.?[0-9]*|\.[0-9]+))")
-_NUMERALS = re.compile(r"DBNum([12])", re.IGNORECASE)
-_CURRENCY = re.compile(r"\$([^-\]]*)")
+_CONDITION = lazy_regex(r"(<=|>=|<>|<|>|=)(-?(?:[0-9]+\.?[0-9]*|\.[0-9]+))")
+_NUMERALS = lazy_regex(r"DBNum([12])", re.IGNORECASE)
+_CURRENCY = lazy_regex(r"\$([^-\]]*)")
 _EXACT_PLACES = 15
 # Excel allows a format 255 characters. One that is far longer counts as hiding its number.
 _LONGEST = 1_024
 _ALL_DIGITS = Context(MAX_PREC)
 # Splits a displayed number into prefix, digits and suffix; Chinese digits are the fallback.
 _DISPLAYED, _DISPLAYED_IN_CHINESE = (
-    re.compile(rf"(?P<before>[^{digits}.]*)(?P<digits>[.{digits}](?:.*[{digits}])?)(?P<after>[^{digits}]*)")
+    lazy_regex(rf"(?P<before>[^{digits}.]*)(?P<digits>[.{digits}](?:.*[{digits}])?)(?P<after>[^{digits}]*)")
     for digits in ("0-9", "〇零一二三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟")
 )
 

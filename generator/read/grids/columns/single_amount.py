@@ -23,10 +23,10 @@ from generator.read.grids.heading.row_kinds import caption_side
 
 CREDIT = "贷"
 _MARKS = {
-    DEBIT: re.compile(r"借[方记]?[-/(]?(?:D[Rr]?\.?)?\)?|D[Rr]?\.?(?:借)?|[Dd]ebit"),
-    CREDIT: re.compile(r"贷[方记]?[-/(]?(?:C[Rr]?\.?)?\)?|C[Rr]?\.?(?:贷)?|[Cc]redit"),
-    "income": re.compile(r"收[入款方]?|[进入来][账帐]?|[转存汇]入|增加?|\+"),
-    "expense": re.compile("支[出取付]?|付[出款方]?|[出往][账帐]?|[转汇取]出|开支|减少?"),
+    DEBIT: lazy_regex(r"借[方记]?[-/(]?(?:D[Rr]?\.?)?\)?|D[Rr]?\.?(?:借)?|[Dd]ebit"),
+    CREDIT: lazy_regex(r"贷[方记]?[-/(]?(?:C[Rr]?\.?)?\)?|C[Rr]?\.?(?:贷)?|[Cc]redit"),
+    "income": lazy_regex(r"收[入款方]?|[进入来][账帐]?|[转存汇]入|增加?|\+"),
+    "expense": lazy_regex("支[出取付]?|付[出款方]?|[出往][账帐]?|[转汇取]出|开支|减少?"),
 }
 _WORDS = {"income": "收入", "expense": "支出"}
 # Used in place of a side if the sign of each amount decides.
