@@ -343,7 +343,7 @@ def test_other_commits_and_other_contents_have_other_versions(tmp_path: Path):
     versions.append(version())
 
     assert len(set(versions)) == len(versions)
-    assert all(version.startswith("0.7.0+") for version in versions)
+    assert all(version.startswith("0.8.0+") for version in versions)
 
 
 @pytest.mark.soak
@@ -358,7 +358,7 @@ def test_the_search_for_packages_does_not_follow_links_in_the_build_folder(tmp_p
 
     done = subprocess.run(command, cwd=sources.root, capture_output=True, text=True, timeout=30, check=True)
 
-    assert done.stdout.startswith("0.7.0+")
+    assert done.stdout.startswith("0.8.0+")
 
 
 @pytest.mark.parametrize(
