@@ -7,7 +7,7 @@ names have a file of their own, apart from the translations of pages, which anyo
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import cache
 from pathlib import Path
 
@@ -72,7 +72,7 @@ def english_columns(schema: TableSchema) -> dict[str, str]:
 
 def field_in_english(name: str, schema: TableSchema) -> Field | None:
     """Return the only field whose English name is ``name``, ignoring case, spaces and underscores."""
-    words = _words_by_spelling().get(_spelling(name)) if name.isascii() else None
+    words = words_in_english(name)
     if not words or name in schema.unshown:
         return None
     fields = [field for field in schema.fields if field.name in words]
@@ -80,6 +80,11 @@ def field_in_english(name: str, schema: TableSchema) -> Field | None:
         return None
     is_unshown = name != english_name(fields[0].name) and _spelling(name) in map(_spelling, schema.unshown)
     return None if is_unshown else fields[0]
+
+
+def words_in_english(name: str) -> Sequence[str]:
+    """Return the Chinese words whose English name is ``name``, ignoring case, spaces and underscores."""
+    return _words_by_spelling().get(_spelling(name), ()) if name.isascii() else ()
 
 
 @cache

@@ -6,6 +6,7 @@ A commitment is the public file that remains of a list of persons: its totals, a
 from __future__ import annotations
 
 from generator.core.language import N_, _, ngettext, translate_message, translate_term
+from generator.core.values.english_names import words_in_english
 from generator.core.values.list_commitment import COUNTED_UNITS, ListCommitment
 from generator.render.parts.number_text import amount, in_unit
 
@@ -36,7 +37,8 @@ def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]
     for name, total in commitment.totals.items():
         if not total:
             continue
-        heading = translate_term(name)
+        # An English county's commitment has a column's English name, whereas pages translate its own.
+        headings = [translate_term(column) for column in (name, *words_in_english(name))]
         figures = (
             amount(total),
             f"{total:,}",
@@ -49,6 +51,7 @@ def commitment_values(commitment: ListCommitment) -> tuple[tuple[str, ...], ...]
         texts = (
             wording.format(heading=heading, name=heading, total=figure)
             for wording in sum_wordings
+            for heading in headings
             for figure in figures
         )
         sums.append(tuple(texts))

@@ -151,6 +151,23 @@ def test_a_page_is_held_against_its_seal_in_its_own_language(code: str, tmp_path
     assert [f.code for f in verify_commitments(files.get, sorted(files), [])] == ["seal-page-differs"]
 
 
+@pytest.mark.parametrize("code", ["en", "zh-Hans"])
+def test_a_page_matches_a_seal_that_names_its_columns_in_english(code: str, tmp_path: Path):
+    config = load_config(county_at(tmp_path))
+    reader = PackageReader(config)
+    (resource,) = (
+        listed for village in walk_county(config).villages for listed in reader.read_lists(village)
+    )
+    language = load_language(ROOT, code)
+    with use_language(language):
+        sentence = totals_sentence(resource, totals_of_closed(resource))
+    seal = commitment_text(resource.private_list.commitment, "en", resource.item.schema)
+    files = site(sentence) | {FILE: seal.encode()}
+
+    assert "  amount: " in seal
+    assert list(verify_commitments(files.get, sorted(files), [], language)) == []
+
+
 def lists_of(root: Path) -> list[str | None]:
     config = load_config(root)
     reader = PackageReader(config)
