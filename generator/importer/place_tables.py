@@ -42,6 +42,7 @@ from generator.importer.staging.register_entry import entry_for, open_finding, r
 from generator.importer.staging.verdict import TableVerdict
 from generator.importer.write.keep_book import with_book_of_stored_title
 from generator.importer.write.keep_numbers import with_kept_numbers
+from generator.importer.write.keep_opening import with_opening_as_stored
 from generator.importer.write.masked_wording import with_masked_names
 from generator.importer.write.row_limit import with_row_limit
 from generator.importer.write.whole_books import clash_with_records, rival_book, twice_finding
@@ -71,6 +72,7 @@ def place_tables(
         proved, verdict = prove_table(with_doubts(draft, pictures, run.report.skipped), closings)
         if draft.opening is not None and not closings(draft.village, draft.item, draft.period):
             proved = with_opening_of_title(proved, run.stored_package(draft.village))
+        proved = with_opening_as_stored(proved, run.config)
         proved, kept_findings, links = _merge_with_records(file, proved, drafts, run)
         proved = without_outdated_guesses(proved)
         if run.options.confirms_income:

@@ -129,3 +129,47 @@ def test_a_sheet_without_a_title_stays_in_the_book_that_the_stored_title_names(t
     assert ledger(root, "2026-01.csv") == title + JANUARY_CSV.replace("300", "320").replace("700", "680")
     where = ("--village", "xi", "--item", "finance", "--period", "2026-01")
     assert cunwu("import", tmp_path / "new.csv", *where, "--root", root).returncode == 0
+
+
+OPENING_AS_ROW = """\
+date,description,income,expense
+2026-02-01,Opening balance,700,
+2026-02-08,Fish pond rent,8000,
+2026-02-20,Canal repair,,3200
+"""
+OPENING_IN_TITLE = "Opening balance: 700\n" + OPENING_AS_ROW.replace("2026-02-01,Opening balance,700,\n", "")
+
+
+@pytest.mark.parametrize(
+    ("earlier", "old", "new"),
+    [({}, "3200", "2300"), ({}, "700", "900"), ({"2026-01.csv": JANUARY_CSV}, "3200", "2300")],
+    ids=["expense", "opening", "second-month"],
+)
+@pytest.mark.parametrize(
+    ("stored", "sheet"),
+    [(OPENING_IN_TITLE, OPENING_AS_ROW), (OPENING_AS_ROW, OPENING_IN_TITLE)],
+    ids=["in-title", "in-row"],
+)
+def test_an_opening_balance_stays_where_the_file_has_it(
+    tmp_path: Path, stored: str, sheet: str, earlier: dict[str, str], old: str, new: str
+):
+    root = county(tmp_path, "en", {**earlier, "2026-02.csv": stored})
+    written(tmp_path, "new.csv", sheet.replace(old, new))
+    where = ("--village", "xi", "--item", "finance", "--period", "2026-02")
+
+    done = cunwu("import", tmp_path / "new.csv", *where, "--replace", "--root", root)
+
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert ledger(root, "2026-02.csv") == stored.replace(old, new)
+    assert "[opening-undeclared]" not in done.stdout
+
+
+def test_an_opening_row_that_is_read_as_a_stated_balance_is_not_repeated(tmp_path: Path):
+    stored = OPENING_AS_ROW.replace(",", ";").replace("700", "52,000") + ";Total;8000;3200\n"
+    root = county(tmp_path, "en", {"2026-02.csv": stored})
+    written(tmp_path, "new.csv", OPENING_AS_ROW.replace("700", "52000").replace("3200", "2300"))
+    where = ("--village", "xi", "--item", "finance", "--period", "2026-02")
+
+    cunwu("import", tmp_path / "new.csv", *where, "--replace", "--root", root)
+
+    assert ledger(root, "2026-02.csv") == stored.replace("3200", "2300")

@@ -5,7 +5,7 @@ An *opening row* holds only the balance brought forward (上月结转) of one ac
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
@@ -24,7 +24,11 @@ _BROUGHT_FORWARD = "上月结转"
 
 def with_opening_rows(draft: ParsedTable, sources: Iterable[Record]) -> ParsedTable:
     """Return ``draft`` with an opening row for the account and balance of each of ``sources``."""
-    records = [*(_brought_forward(source, draft) for source in sources), *draft.records]
+    return with_records(draft, [*(_brought_forward(source, draft) for source in sources), *draft.records])
+
+
+def with_records(draft: ParsedTable, records: Sequence[Record]) -> ParsedTable:
+    """Return ``draft`` with ``records`` in place of its own, numbered from 1."""
     serial = next(filter(is_serial, draft.item.schema.fields), None)
     return replace(draft, records=tuple(renumbered(records, serial) if serial else records))
 

@@ -23,7 +23,8 @@ from generator.importer.staging.table_csv import (
 )
 from generator.read.folders.find_files import stored_table
 from generator.read.registers.village_mappings import item_mappings
-from generator.read.tables.csv_file import canonical_csv
+from generator.read.tables.csv_file import canonical_csv, saved_table
+from generator.read.tables.saved_table import SavedTable
 
 
 class ImportState(StrEnum):
@@ -61,6 +62,15 @@ def path_of(draft: ParsedTable, config: CountyConfig) -> Path | None:
     if base is None:
         return None
     return stored_table(base / draft.village.folder, draft.item.name, draft.stem, config)
+
+
+def saved_table_of(draft: ParsedTable, config: CountyConfig) -> SavedTable | None:
+    """Return the table that ``draft`` would replace; None if there is none, or if it cannot be read."""
+    path = path_of(draft, config)
+    if path is None or not path.is_file():
+        return None
+    mappings = item_mappings(config, draft.village.folder, draft.item.name)
+    return saved_table(path.read_bytes(), draft.item.schema, config.display_path(path), mappings)
 
 
 def target_of(draft: ParsedTable, config: CountyConfig) -> TargetFile | None:

@@ -302,6 +302,9 @@ def _draft_resource(draft: ParsedTable, target: TargetFile, old: Resource | None
     table, findings = reader.read(columns, lines, target.display_path)
     table = replace(table, money=table.money._replace(unconfirmed_unit=_unconfirmed_unit(draft)))
     table = replace(table, book_numbers=book_numbers(draft.records, draft.item.schema))
+    if old and old.table.balances.states_opening and draft.opening is not None:
+        # The edited file still states its opening balance apart from the rows.
+        table = replace(table, balances=table.balances._replace(states_opening=True))
     # Judge the table as it will be read: what its file leaves to the defaults is unstated.
     if any(table.has_default(field.name) for field in table.schema.fields):
         table = replace(table, unstated=read_csv(target.content, target.display_path, reader)[0].unstated)

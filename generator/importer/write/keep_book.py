@@ -6,9 +6,7 @@ from dataclasses import replace
 
 from generator.core.config.county_config import CountyConfig
 from generator.importer.recognise.parsed_table import ParsedTable
-from generator.importer.staging.import_target import path_of
-from generator.read.registers.village_mappings import item_mappings
-from generator.read.tables.csv_file import saved_table
+from generator.importer.staging.import_target import saved_table_of
 
 
 def with_book_of_stored_title(draft: ParsedTable, config: CountyConfig) -> ParsedTable:
@@ -19,11 +17,9 @@ def with_book_of_stored_title(draft: ParsedTable, config: CountyConfig) -> Parse
         for field in schema.book_fields
         if all(record.cells[field.name] in ("", field.default) for record in draft.records)
     ]
-    path = path_of(draft, config)
-    if not unnamed or path is None or not path.is_file():
+    if not unnamed:
         return draft
-    mappings = item_mappings(config, draft.village.folder, draft.item.name)
-    stored = saved_table(path.read_bytes(), schema, config.display_path(path), mappings)
+    stored = saved_table_of(draft, config)
     names = {name: stored.titles.book[name] for name in unnamed if stored and name in stored.titles.book}
     if not names:
         return draft
