@@ -51,6 +51,7 @@ from generator.read.grids.titles.owner_titles import owner_titles
 from generator.read.grids.titles.sheet_book import SheetBook
 from generator.read.grids.titles.table_texts import table_texts
 from generator.read.grids.titles.title_conflicts import labelled_period_findings, period_findings, title_texts
+from generator.read.grids.titles.worded_periods import worded_period_findings
 from generator.read.tables.committed_findings import are_accounts, file_findings, heading_findings
 from generator.read.tables.committed_grid import (
     account_sheets,
@@ -142,7 +143,9 @@ def read_committed(
     markers = [Finding.of("row-unmerged", Place(file, line)) for line in marked_lines]
     cited = {finding.place.line for finding in findings}
     labelled = labelled_period_findings(title_texts(grid, tables), file, period)
-    other_periods = [finding for finding in labelled if finding.place.line not in cited]
+    worded = worded_period_findings(titles.texts, file, period, must_reach_end=is_ledger(schema))
+    by_line = {finding.place.line: finding for finding in (*worded, *labelled)}
+    other_periods = [finding for line, finding in by_line.items() if line not in cited]
     saved = replace(
         saved,
         mistakes=[finding for finding in findings if finding.code in MISTAKES] + markers + other_periods,

@@ -1,12 +1,13 @@
-"""Reads the period in a file's name, by spelling its dates out as a title would."""
+"""Reads the period in a file's name or an English title, by spelling its dates as a Chinese title would."""
 
 from __future__ import annotations
 
 import re
 import unicodedata
 
+from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.period import Period
-from generator.read.formats.cells.date_parser import MONTHS
+from generator.read.formats.cells.date_parser import MONTH_NAME, MONTHS
 from generator.read.formats.cells.title_dates import find_dates, times_of
 
 _WORDS = {
@@ -37,6 +38,11 @@ _SPELLINGS = (
     (rf"{_FIRST}{_GAP}{_YEAR}(?![\d年])", r"\2年\1月"),
     (rf"(?<!\d[-—–._ ]){_YEAR}(?![\d年])", r"\1年"),
 )
+# A part of a year, followed by the year. Without the year, "May" and "Jun" may be names.
+_WORDED_PERIOD = lazy_regex(
+    rf"(?i)\b(?:{MONTH_NAME}|q[1-4]|h[12]|(?:first|second|third|fourth) (?:quarter|half))"
+    rf"{_GAP}(?:of )?{_YEAR}(?!\d)"
+)
 _PART_OF_YEAR = r"[\d一二三四五六七八九十元正腊][月季]|半年|(?<![a-z])[qh](?![a-z])|年[-—–._]\d"
 
 
@@ -53,6 +59,20 @@ def period_in_name(stem: str) -> Period | None:
         return None
     days = {int(day) for day in re.findall(r"月(\d+)[日号]", words)}
     return period if days <= {period.start.day, period.end.day} else None
+
+
+def worded_period(text: str) -> tuple[str, Period, str] | None:
+    """Return a period such as "September 2026", between the words before it and the words after it.
+
+    Return None if the period is only part of what ``text`` states, such as a date or a range of months.
+    """
+    match = _WORDED_PERIOD.search(text)
+    if match is None:
+        return None
+    period = period_in_name(match[0])
+    if period is None or period != period_in_name(text):
+        return None
+    return text[: match.start()], period, text[match.end() :]
 
 
 def _as_title(stem: str) -> str:

@@ -57,6 +57,11 @@ def is_named_in(clause: str, words: MeaningWords) -> bool:
     return bool(matched) and not is_mentioned
 
 
+def mentions_what_follows(words: str) -> bool:
+    """Return whether a clause only mentions what follows these ``words``, as after "compared with"."""
+    return bool(_MENTION.find(words))
+
+
 def note_clauses(note: RecordText, kind: MeaningWords) -> Iterator[str]:
     """Yield the name of a ``kind`` of owner, if a note says it of the whole table, or says nothing else.
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from datetime import date
 
 from generator.core.values.finding import Finding, Place
 from generator.core.values.period import Period
@@ -104,5 +105,10 @@ def _fits(text: str, period: Period, must_reach_end: bool) -> list[bool]:
         except ValueError:
             continue
         spans.append((stated.start, stated.end))
+    return [is_title_of(start, end, period, must_reach_end=must_reach_end) for start, end in spans]
+
+
+def is_title_of(start: date, end: date, period: Period, *, must_reach_end: bool) -> bool:
+    """Return whether a title that names these dates overlaps ``period``, or includes its last day."""
     must_reach = period.end if must_reach_end else period.start
-    return [start <= period.end and end >= must_reach for start, end in spans]
+    return start <= period.end and end >= must_reach

@@ -2,7 +2,7 @@
 en:
   words: [including, includes, include, incl, excluding, excludes, exclude, excl, except, without, with, not, "no",
     under, within, outside, over, above budget, below budget, per, against, versus, vs, compared, from, to, by,
-    at, after, before, as planned, as budgeted, as expected, see, follows, follow, following, based on, in line,
+    at, after, before, since, as planned, as budgeted, as expected, see, follows, follow, following, based on, in line,
     in the, replaces, replacing, via, using, net of, less, than, match, matches, exceed, exceeds,
     cover, covers, approved in, published, available]
   except: [year to date, month to date, to be]
