@@ -158,4 +158,7 @@ def test_four_times_the_flags_take_four_times_the_calls(tmp_path: Path):
             sys.setprofile(None)
         return len(events)
 
+    # The first run fills caches that the process keeps, so it would cost more than any later one.
+    calls(200)
+
     assert calls(200) < 4.2 * calls(50)
