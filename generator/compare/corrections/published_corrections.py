@@ -465,7 +465,8 @@ def _deleted_files(
     for path, versions in timeline.by_path.items():
         if len(versions) < 2 or versions[-1].blob:
             continue
-        # The file that has the period's name today. If it ranks lower, it only inherited that name.
+        # A deleted file was a further record of its period only if today's main file sorts before it.
+        # Otherwise the deleted file was the main one, and another has inherited the period's name.
         main = present.get(record_of(path))
         was_further = main is not None and name_rank(main.resource.path) < name_rank(path)
         unique_path = book_path(path) if was_further else path

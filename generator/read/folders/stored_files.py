@@ -205,16 +205,15 @@ def renamed_books(deleted: Iterable[str], added: Iterable[str], kept: Iterable[s
     contents can show that they are one book. ``kept`` are the files that exist both before and after.
     """
     old_files = _main_files(deleted)
-    new_files = _main_files(added)
-    periods = old_files.keys() & new_files.keys()
-    if not periods:
+    new_files = _main_files(path for path in added if record_key(path) in old_files)
+    if not new_files:
         return {}
-    kept_files = _main_files(path for path in kept if record_key(path) in periods)
+    kept_files = _main_files(path for path in kept if record_key(path) in new_files)
     renamed = {}
-    for period in sorted(periods):
+    for period, new in sorted(new_files.items()):
         old = old_files[period]
         if period not in kept_files or name_rank(old) < name_rank(kept_files[period]):
-            renamed[new_files[period]] = old
+            renamed[new] = old
     return renamed
 
 
