@@ -21,7 +21,7 @@ from generator.importer.import_run import ImportRun, start_import
 from generator.importer.place_tables import place_tables
 from generator.importer.prove.check_tables import check_tables, sound_by_village
 from generator.importer.prove.given_figures import compare_given
-from generator.importer.prove.hidden_cells import ask_about_hidden_rows
+from generator.importer.prove.marked_cells import ask_about_marked_rows
 from generator.importer.prove.row_questions import RowQuestions
 from generator.importer.prove.skipped_periods import note_skipped_periods
 from generator.importer.prove.trial_balances import (
@@ -146,10 +146,10 @@ def _hold_unfinished(report: ImportReport) -> None:
 
 
 def _ask_about_rows(report: ImportReport, parsed: ParsedSources) -> None:
-    """Hold back the tables with void, unpaid, hidden or struck-out rows, now that their proofs are known."""
+    """Hold back the tables with void, unpaid, hidden, struck-out or red rows that no figure settles."""
     for table in report.placed:
         questions = RowQuestions(table, parsed.grids, parsed.answers)
-        findings = [*ask_about_unpaid(questions), *ask_about_hidden_rows(questions)]
+        findings = [*ask_about_unpaid(questions), *ask_about_marked_rows(questions)]
         table.findings += findings
         if any(finding.finding.is_error for finding in findings):
             table.hold()

@@ -21,7 +21,7 @@ SUBSIDY = [
     ["组别", "姓名", "补贴面积（亩）", "补贴标准", "金额"],
 ]
 WELFARE = [["石桥村2026年10月农村低保对象公示"], ["组", "户主姓名", "保障人数", "金额", "起始年月"]]
-SIGNS = ("sheet-red-negative", "sheet-red-figure", "sheet-reversal-positive")
+SIGNS = ("sheet-red-negative", "sheet-reversal-positive")
 ODS_STYLES = """<office:automatic-styles xmlns:number="urn:oasis:names:tc:opendocument:xmlns:datastyle:1.0">
 <style:style style:name="font" style:family="table-cell">
 <style:text-properties fo:color="#c9211e"/></style:style>
@@ -38,7 +38,10 @@ def values(reading: Read, name: str) -> list[str]:
 
 
 def signs(reading: Read) -> list[str]:
-    return [remark for remark in reading.findings if remark.endswith(SIGNS)]
+    """Return the findings about signs, and the rows whose red amount is left in doubt."""
+    records = reading.understanding.drafts[0].records
+    doubts = [f"{record.row + 1}:in doubt" for record in records if record.red_column]
+    return [remark for remark in reading.findings if remark.endswith(SIGNS)] + doubts
 
 
 def ledger(summary: str, balances: tuple[Any, Any] = (None, None)) -> list[list[Any]]:
@@ -103,13 +106,14 @@ def test_a_negative_number_that_libreoffice_shows_red_without_its_minus_is_negat
 @pytest.mark.parametrize(
     ("rows", "cells", "amount", "expected_signs"),
     [
-        (ledger("付砂石款"), ["D4"], "200.00", ["D4:sheet-red-figure"]),
-        (ledger("付退耕还林苗木款"), ["D4"], "200.00", ["D4:sheet-red-figure"]),
+        (ledger("付砂石款"), ["D4"], "200.00", ["4:in doubt"]),
+        (ledger("付退耕还林苗木款"), ["D4"], "200.00", ["4:in doubt"]),
         (ledger("付砂石款"), ["D3", "D4"], "200.00", []),
         (ledger("冲销多记水泥款"), [], "200.00", ["D4:sheet-reversal-positive"]),
         (ledger("冲销多记水泥款"), ["D3", "D4"], "200.00", ["D4:sheet-reversal-positive"]),
         (ledger("付冲洗照片费"), [], "200.00", []),
         (ledger("退还押金", (5000, 4800)), ["D4"], "200.00", []),
+        (ledger("冲销多记水泥款", (5000, 4800)), ["D4"], "200.00", ["D4:sheet-reversal-positive"]),
         (ledger("水泥款", (5000, 5200)), ["D4"], "-200.00", ["D4:sheet-red-negative"]),
         ([*ledger("水泥款"), ["合计", None, None, 1400]], ["D4"], "-200.00", ["D4:sheet-red-negative"]),
         ([*ledger("水泥款"), ["合计", None, None, 1800]], ["D4", "D5"], "200.00", []),
@@ -127,24 +131,22 @@ RED_IF_MARKED = FormulaRule(formula=['RIGHT($B3,1)="*"'], font=Font(color="FF9C0
 @pytest.mark.parametrize(
     ("rows", "cells", "rule", "expected_signs"),
     [
-        (ledger("付砂石款*"), "A3:E99", RED_IF_MARKED, ["D:sheet-red-figure"]),
-        (ledger("退还押金"), "B3 D4", RED_IF_MARKED, ["D:sheet-red-figure"]),
+        (ledger("付砂石款*"), "A3:E99", RED_IF_MARKED, ["3:in doubt", "4:in doubt"]),
+        (ledger("退还押金"), "B3 D4", RED_IF_MARKED, ["4:in doubt"]),
         (ledger("付砂石款*"), "E3:E99", RED_IF_MARKED, []),
-        (ledger("付砂石款*", (5000, 4800)), "D4", RED_IF_MARKED, []),
-        ([*ledger("付砂石款*"), ["合计", None, None, 1800]], "A3:E99", RED_IF_MARKED, []),
         (ledger("付砂石款"), "D3:D99", CellIsRule("lessThan", ["0"], font=Font(color="FFFF0000")), []),
         (ledger("付砂石款*"), "D3:D99", FormulaRule(formula=["$D3>0"], font=Font(color="FF0000FF")), []),
     ],
-    ids=["rows", "refund", "other column", "by balance", "by total", "negatives only", "blue"],
+    ids=["rows", "refund", "other column", "negatives only", "blue"],
 )
-def test_amounts_that_a_rule_may_show_red_are_doubted_once_unless_proved(rows, cells, rule, expected_signs):
+def test_amounts_that_a_rule_may_show_red_are_left_in_doubt(rows, cells, rule, expected_signs):
     reading = read(xlsx(rows, after=lambda book: book.active.conditional_formatting.add(cells, rule)))
 
     assert (values(reading, "支出"), signs(reading)) == (["1600.00", "200.00"], expected_signs)
 
 
 @pytest.mark.parametrize(
-    ("condition", "expected_signs"), [("formula-is([.$F3]=1)", ["D:sheet-red-figure"]), ("&lt;0", [])]
+    ("condition", "expected_signs"), [("formula-is([.$F3]=1)", ["3:in doubt", "4:in doubt"]), ("&lt;0", [])]
 )
 def test_a_red_rule_of_libreoffice_is_treated_alike(condition, expected_signs):
     space = 'xmlns:calcext="urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1.0"'

@@ -1,4 +1,4 @@
-"""What the clerk struck out, hid or wrote in white is not published without her answer or a proof."""
+"""What the clerk struck out, hid, or wrote in white or red is not published without her answer or a proof."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from generator.importer.import_tables import import_tables
 from generator.importer.staging.verdict import GivenFigure
 from generator.read.formats.cells.row_words import Role
 from tests.support.importer.making import repacked, xls, xlsx
-from tests.support.importer.outcomes import errors, put, reported_codes
+from tests.support.importer.outcomes import errors, put
 from tests.support.importer.sheets import LEDGER, LIST, cell, column
 from tests.support.sample import sample_with, since_august
 
@@ -71,13 +71,26 @@ def strike_word(page):
     page["B5"] = CellRichText("付水泥款", TextBlock(InlineFont(strike=True), "修路"))
 
 
+def with_rule(**font):
+    def change(page):
+        page.conditional_formatting.add("A5:E6", FormulaRule(formula=['$E5="*"'], font=Font(**font)))
+
+    return change
+
+
 strike_row = with_font("A5:E5", strike=True)
+redden = with_font("D5:D5", color="FFFF0000")
+strike_by_rule = with_rule(strike=True)
+redden_by_rule = with_rule(color="FFFF0000")
 CHANGES = [
     (strike_row, "A5:sheet-struck-rows"),
     (with_font("D5:D5", strike=True), "D5:sheet-struck-cells"),
     (with_font("D5:D5", color="FFFFFFFF"), "D5:sheet-unseen-cells"),
     (hide_rows, "A4:sheet-hidden-rows"),
     (filter_rows, "A4:sheet-filtered"),
+    (strike_by_rule, "A5:sheet-struck-by-rule"),
+    (redden, "A5:sheet-red-figure"),
+    (redden_by_rule, "A5:sheet-red-figure"),
 ]
 
 
@@ -95,7 +108,7 @@ def test_a_struck_out_row_can_be_left_out():
     assert "1500.00" not in column(report, "支出")
 
 
-@pytest.mark.parametrize("change", [strike_row, hide_rows])
+@pytest.mark.parametrize("change", [strike_row, hide_rows, strike_by_rule, redden, redden_by_rule])
 def test_a_typed_closing_balance_or_a_figure_from_outside_proves_the_row(change):
     assert errors(imported(change, (*BOOK, CLOSING))) == []
     assert errors(imported(change, figures=(GivenFigure(Decimal("133296.47")),))) == []
@@ -176,11 +189,13 @@ def test_hidden_rows_and_columns_of_an_old_workbook_are_asked_about():
     assert errors(report) == ["E2:sheet-hidden-columns", "A4:sheet-hidden-rows"]
 
 
-def test_a_conditional_format_that_strikes_out_is_reported():
-    def add_rule(page):
-        page.conditional_formatting.add("A3:E6", FormulaRule(formula=['$E3="作废"'], font=Font(strike=True)))
+@pytest.mark.parametrize("change", [redden, redden_by_rule])
+def test_a_total_that_adds_a_red_amount_proves_its_sign(change):
+    assert errors(imported(change, (*BOOK, "|本月合计|6000|3100|"))) == []
 
-    assert "sheet-struck-by-rule" in reported_codes(imported(add_rule))
+
+def test_a_red_amount_is_no_question_in_a_column_that_cannot_be_negative():
+    assert errors(imported(with_font("C4:C4", color="FFFF0000"), HOUSEHOLDS[:-1])) == []
 
 
 def test_white_letters_on_a_dark_ground_are_seen():

@@ -76,7 +76,9 @@ ROW_QUESTIONS = (
     "sheet-filtered",
     "sheet-struck-rows",
     "sheet-struck-cells",
+    "sheet-struck-by-rule",
     "sheet-unseen-cells",
+    "sheet-red-figure",
 )
 SIDES_QUESTION = "sheet-sides-open"
 FIGURE_DIFFERS = "sheet-given-differs"

@@ -38,6 +38,10 @@ class RowQuestions:
         sums = self.sums_of(record)
         return sums.witnesses if sums else ()
 
+    def is_witnessed(self, record: Record) -> bool:
+        """Return whether a total, a balance or a figure from outside agrees with a row's amount."""
+        return record.is_summed or bool(self.witnesses(record))
+
     def heading_above(self, record: Record, name: str) -> str:
         """Return the sheet's own heading of the column ``name``, or ``name`` if the sheet has none."""
         draft = self.table.draft

@@ -25,7 +25,7 @@ def ask_about_unpaid(questions: RowQuestions) -> Iterator[CellFinding]:
     columns = {field.name: [record.cells[field.name] for record in records] for field in schema.fields}
     for unpaid in unpaid_rows(columns, schema):
         record = records[unpaid.row]
-        is_proved = record.is_summed or bool(questions.witnesses(record))
+        is_proved = questions.is_witnessed(record)
         if questions.is_answered(record) or (is_proved and not unpaid.mark.is_explicit):
             continue
         if not _was_confirmed(record, table):

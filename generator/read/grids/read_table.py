@@ -38,7 +38,7 @@ from generator.read.grids.layouts.english_words import (
 from generator.read.grids.layouts.minus_payments import normalise_signs
 from generator.read.grids.layouts.money_notation import in_standard_notation, notation_findings
 from generator.read.grids.layouts.month_dates import clear_days, mark_months
-from generator.read.grids.layouts.red_figures import read_red_figures
+from generator.read.grids.layouts.red_figures import mark_red_doubts, read_red_figures
 from generator.read.grids.layouts.row_balances import read_row_balances
 from generator.read.grids.layouts.short_days import complete_dates
 from generator.read.grids.layouts.split_amounts import split_amounts
@@ -165,6 +165,7 @@ def read_table(
         unit_rows=unit.rows,
     )
     clear_days(reading, months)
+    mark_red_doubts(reading)
     if filled is not numbered:
         keep_account_numbers(numbered, reading.records, plan.blocks)
     reading.rows.findings += split_amounts(reading)

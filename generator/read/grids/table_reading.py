@@ -46,6 +46,8 @@ class TableReading:
     rows: TableRows = field(default_factory=TableRows)
     # The currency that the sheet states for all its amounts, if the fields have another.
     other_currency: str = ""
+    # By block and row, the column of an amount that is or may be red, and so may be a reversal.
+    red_doubts: dict[tuple[int, int], str] = field(default_factory=dict)
 
     @property
     def records(self) -> list[Record]:

@@ -428,13 +428,18 @@ CELL_MEANINGS: dict[str, Wording] = {
     ),
     "sheet-red-figure": Wording(
         N_(
-            "A figure here is red, or conditional formatting may make it red. It may be a reversal, but was read as positive"
+            "Amounts that are red, or that conditional formatting may make red, may be reversals (rows: {rows})"
         ),
         N_(
-            "Write a reversal or refund as a negative number, such as -200.00; if the red is only for emphasis, leave it"
+            "Write each reversal as a negative number, such as -200.00. If all these amounts are positive, add --row {cell}={role}"
         ),
-        "warning",
-        example="账.xlsx D5「支出」",
+        at_desk=N_(
+            "Write each reversal as a negative number, such as -200.00. If all these amounts are positive, mark this row as a record"
+        ),
+        in_sheet=N_(
+            "Write each reversal as a negative number, such as -200.00, and remove the red from the rest"
+        ),
+        example="账.xlsx Sheet1 A5 | rows=5 | cell=Sheet1:A5 | role=entry",
     ),
     "sheet-reversal-positive": Wording(
         N_("This row mentions a reversal, but its amount is positive and was read as positive"),

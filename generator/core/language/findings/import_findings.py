@@ -1292,10 +1292,13 @@ SHEETS: dict[str, Wording] = {
         example="账.xlsx Sheet1 D6 | cells=D6 | cell=Sheet1:D6 | role=entry",
     ),
     "sheet-struck-by-rule": Wording(
-        N_("Conditional formatting may strike through text in {cells}; any such text was read anyway"),
-        N_("Delete any rows that no longer apply"),
-        "warning",
-        example="账.xlsx | cells=A3:K40",
+        N_("Rows that conditional formatting may strike out ({rows}) would be published"),
+        N_("Delete the rows that should not be published. To publish all of them, add --row {cell}={role}"),
+        at_desk=N_(
+            "Delete the rows that should not be published, and upload the file again. To publish all of them, mark this row as a record"
+        ),
+        in_sheet=N_("Delete the rows that no longer apply, and remove the conditional formatting"),
+        example="账.xlsx Sheet1 A4 | rows=4 | cell=Sheet1:A4 | role=entry",
     ),
     "sheet-decimals": Wording(
         N_("“{value}” is more precise than the smallest unit, {step}"),

@@ -158,6 +158,10 @@ class Grid:
         """Return whether the grid came from a text file, whose cells have no types or formats."""
         return bool(self.widths)
 
+    def may_be_struck(self, row: int, column: int) -> bool:
+        """Return whether a conditional format may strike a cell out."""
+        return any(_is_in_range(row, column, cells) for cells in self.struck_by_rule)
+
     def may_be_red(self, row: int, column: int) -> bool:
         """Return whether a conditional format may show a cell in red."""
         return any(_is_in_range(row, column, cells) for cells in self.red_by_rule)

@@ -152,7 +152,7 @@ class _OdsReader:
         style = qualified.get(f"{_EXTENSION}apply-style-name", "")
         cells = _SHEET_NAME.sub("", self._range)
         if self._styles.is_struck(style):
-            self._sheets[-1].struck_by_rule.append(cells)
+            self._sheets[-1].struck_by_rule += cells.split()
         is_formula = qualified.get(f"{_EXTENSION}value", "").startswith("formula-is(")
         if is_formula and self._colours.is_red_in_rule(style):
             self._sheets[-1].red_by_rule += cells.split()

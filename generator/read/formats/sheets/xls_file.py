@@ -28,6 +28,7 @@ from generator.read.formats.cells.number_format import is_red_colour, shows_red
 from generator.read.formats.office.xls_text import open_xls
 from generator.read.formats.office.zip_reader import UnpackError
 from generator.read.formats.sheets.xls_formulas import formula_texts
+from generator.read.formats.sheets.xls_rules import ruled_ranges
 from generator.read.formats.text_piece import DAMAGED
 
 # The indexes of white in the palette.
@@ -57,6 +58,8 @@ def _grid(workbook: Any, index: int) -> Grid:
     red = set()
     indented = set()
     formulas = _formulas(workbook, index)
+    red_colours = _red_colours(workbook)
+    ruled = ruled_ranges(workbook.mem, workbook._sh_abs_posn[index], red_colours)
     for row in range(sheet.nrows):
         for column, cell in enumerate(sheet.row(row)):
             # A formula whose result was never saved leaves an empty text.
@@ -71,7 +74,7 @@ def _grid(workbook: Any, index: int) -> Grid:
                 struck.add((row, column))
             if font.colour_index in _WHITE and not style.background.fill_pattern:
                 white_on_white.add((row, column))
-            if _is_red(cell, workbook):
+            if font.colour_index in red_colours or _is_red_by_format(cell, workbook):
                 red.add((row, column))
             if style.alignment.indent_level:
                 indented.add((row, column))
@@ -89,11 +92,13 @@ def _grid(workbook: Any, index: int) -> Grid:
         is_hidden=bool(sheet.visibility),
         is_filtered=False,
         struck=frozenset(struck),
+        struck_by_rule=ruled.struck,
         unseen=frozenset(white_on_white),
         counts_from_1904=workbook.datemode == 1,
         noted_rows=frozenset(row for row, _column in sheet.cell_note_map),
         formulas=formulas,
         red=frozenset(red),
+        red_by_rule=ruled.red,
         indented=frozenset(indented),
     )
 
@@ -134,12 +139,13 @@ def _cell(cell: Any, workbook: xlrd.Book) -> Cell:
     return BLANK
 
 
-def _is_red(cell: Any, workbook: xlrd.Book) -> bool:
-    colour = workbook.colour_map.get(
-        workbook.font_list[workbook.xf_list[cell.xf_index].font_index].colour_index
-    )
-    if colour and is_red_colour(bytes(colour).hex()):
-        return True
+def _red_colours(workbook: xlrd.Book) -> set[int]:
+    """Return the indexes of the red colours in the workbook's palette."""
+    palette = workbook.colour_map.items()
+    return {index for index, colour in palette if colour and is_red_colour(bytes(colour).hex())}
+
+
+def _is_red_by_format(cell: Any, workbook: xlrd.Book) -> bool:
     is_number = cell.ctype == xlrd.XL_CELL_NUMBER and isfinite(cell.value)
     return is_number and shows_red(Decimal(cell.value), _format_of(cell, workbook))
 

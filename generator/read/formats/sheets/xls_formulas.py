@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 import struct
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
-from generator.read.formats.cells.grid import (
-    column_name,
-)
+from generator.read.formats.cells.grid import column_name
+from generator.read.formats.sheets.xls_records import sheet_records
 
 Position = tuple[int, int]
 # BIFF record types.
-_BEGIN = 0x0809
-_END = 0x000A
 _FORMULA = 0x0006
 _SHARED = 0x04BC
 # The types of formula tokens.
@@ -67,7 +64,7 @@ def formula_texts(stream: bytes, start: int, sheets: Sequence[str] | None) -> di
     tokens: dict[Position, bytes] = {}
     shared: dict[Position, bytes] = {}
     last = (0, 0)
-    for record, content in _records(stream, start):
+    for record, content in sheet_records(stream, start, (_FORMULA, _SHARED)):
         if record == _FORMULA and len(content) >= 22:
             last = struct.unpack_from("<2H", content)
             tokens[last] = content[22 : 22 + struct.unpack_from("<H", content, 20)[0]]
@@ -84,19 +81,6 @@ def formula_texts(stream: bytes, start: int, sheets: Sequence[str] | None) -> di
             except (LookupError, ValueError, struct.error):
                 continue
     return texts
-
-
-def _records(stream: bytes, position: int) -> Iterator[tuple[int, bytes]]:
-    depth = 0
-    while position + 4 <= len(stream):
-        record, length = struct.unpack_from("<2H", stream, position)
-        # A chart is a part within its sheet.
-        depth += (record == _BEGIN) - (record == _END)
-        if not depth:
-            return
-        if record in (_FORMULA, _SHARED):
-            yield record, stream[position + 4 : position + 4 + length]
-        position += 4 + length
 
 
 def _text(tokens: bytes, place: Position, sheets: Sequence[str], *, is_shared: bool) -> str:

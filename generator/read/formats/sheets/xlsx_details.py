@@ -156,7 +156,7 @@ class _SheetReader:
     def _note_rule(self, attributes: dict[str, str]) -> None:
         style = attributes.get("dxfId")
         if style in self._struck_rules:
-            self._sheet.struck_by_rule.append(self._range)
+            self._sheet.struck_by_rule += self._range.split()
         if style in self._red_rules and attributes.get("type") == "expression":
             self._sheet.red_by_rule += self._range.split()
 

@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
+from enum import Enum
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -19,6 +20,14 @@ from generator.read.grids.table_reading import TableReading
 
 # 冲 and 退 mean a refund only outside ordinary words such as 冲洗 (rinse) and 退休 (retire).
 _REFUND = lazy_regex("退[回还款费多]|更正|调减|^冲(?![洗水刷锋沟])|^退(?![耕役休伍])")
+
+
+class _Sign(Enum):
+    """How a positive figure in the sheet is read. The value is the code of the finding that says so."""
+
+    NEGATIVE = "sheet-red-negative"
+    POSITIVE_REVERSAL = "sheet-reversal-positive"
+    UNSURE = "sheet-red-figure"
 
 
 class _Figure(NamedTuple):
@@ -39,36 +48,47 @@ class _Figure(NamedTuple):
 
 
 def read_red_figures(reading: TableReading) -> Iterator[CellFinding]:
-    """Make red reversals negative, and yield a finding wherever a sign is in doubt.
+    """Make red reversals negative, and note the red amounts whose sign stays in doubt.
 
-    This updates ``reading.filled``. Colour alone is not enough: the balance, a total or the row's text must
-    show that the amount is a reversal or a refund.
+    This updates ``reading.filled`` and ``reading.red_doubts``. Colour alone is not enough: the balance, a
+    total or the row's text must show that the amount is a reversal or a refund.
     """
     changed: dict[tuple[int, int], Cell] = {}
-    for block in reading.plan.blocks:
+    for number, block in enumerate(reading.plan.blocks):
         for column in block.columns:
             if (
                 not (column.field.is_foreign_money or is_money(column.field))
                 or column.field.role == "balance"
             ):
                 continue
-            for row, code in _sign_findings(reading.filled, reading.table.rows, block, column):
-                yield reading.reporter.finding(code, row, column.index, under=column.field.name)
-                if code == "sheet-red-negative":
+            name = column.field.name
+            for row in _rows_red_by_rule(reading.filled, reading.table.rows, column):
+                reading.red_doubts[number, row] = name
+            for row, sign in _read_signs(reading.filled, reading.table.rows, block, column):
+                if sign is _Sign.UNSURE:
+                    reading.red_doubts[number, row] = name
+                    continue
+                yield reading.reporter.finding(sign.value, row, column.index, under=name)
+                if sign is _Sign.NEGATIVE:
                     changed[row, column.index] = _negated(reading.filled.rows[row][column.index])
-            if _may_hide_reversal(reading.filled, reading.table.rows, block, column):
-                yield reading.reporter.finding(
-                    "sheet-red-figure", None, column.index, under=column.field.name
-                )
+                    reading.red_doubts.pop((number, row), None)
     reading.filled = reading.filled.with_cells(changed)
 
 
-def _sign_findings(
+def mark_red_doubts(reading: TableReading) -> None:
+    """Give each record the column of its red amount in doubt. An import asks unless a figure proves it."""
+    if not reading.red_doubts:
+        return
+    for record in reading.records:
+        record.red_column = reading.red_doubts.get((record.block, record.row), "")
+
+
+def _read_signs(
     grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn
-) -> Iterator[tuple[int, str]]:
-    """Yield the row and a finding code for positive amounts that are red or described as reversals."""
+) -> Iterator[tuple[int, _Sign]]:
+    """Yield the row and the sign of each positive amount that is red or described as a reversal."""
     is_ledger = column.field.role in ("income", "expense")
-    if not is_ledger and not any((row, column.index) in grid.red for row in rows):
+    if not is_ledger and not (grid.red and _allows_negative(column)):
         return
     texts = [mapped.index for mapped in block.columns if mapped.field.type == "string"]
     if not grid.red:
@@ -90,34 +110,31 @@ def _sign_findings(
     red_rows = _distinctly_red_rows(grid, block, figures)
     signs = _signs_by_totals(amounts, totals, red_rows) | signs_by_balance(grid, rows, block, column, amounts)
     # If the sign distinguishes income from expense, negating a red amount would turn income into an expense.
-    may_be_negative = Decimal(column.field.constraints.get("minimum", -1)) < 0 and block.sides != BY_SIGN
+    may_be_negative = _allows_negative(column) and block.sides != BY_SIGN
     for figure in figures:
         sign = signs.get(figure.row)
-        if figure.row not in red_rows:
+        if figure.row not in red_rows or sign == 1:
             if is_ledger and figure.says_reversal:
-                yield figure.row, "sheet-reversal-positive"
+                yield figure.row, _Sign.POSITIVE_REVERSAL
             continue
         # Arithmetic decides the sign if it can, and otherwise the row's words do.
-        is_negative = sign == -1 if sign else figure.says_reversal or figure.says_refund
-        if may_be_negative and is_negative:
-            yield figure.row, "sheet-red-negative"
-        elif sign != 1 or figure.says_reversal:
-            yield figure.row, "sheet-red-figure"
+        is_negative = sign == -1 or figure.says_reversal or figure.says_refund
+        yield figure.row, _Sign.NEGATIVE if may_be_negative and is_negative else _Sign.UNSURE
 
 
-def _may_hide_reversal(grid: Grid, rows: Sequence[int], block: TableBlock, column: MappedColumn) -> bool:
-    """Return whether a conditional format may show an amount in red whose sign no total or balance proves.
+def _rows_red_by_rule(grid: Grid, rows: Sequence[int], column: MappedColumn) -> list[int]:
+    """Return the rows whose positive amount a conditional format may show in red.
 
     It is not known which of the amounts are red, so none of them is made negative.
     """
-    if not grid.red_by_rule:
-        return False
+    if not grid.red_by_rule or not _allows_negative(column):
+        return []
     amounts = _amounts_by_row(grid, rows, column)
-    totals = _total_rows(grid, amounts, block)
-    positive_entries = [row for row, amount in amounts.items() if amount > 0 and row not in totals]
-    in_doubt = {row for row in positive_entries if grid.may_be_red(row, column.index)}
-    signs = _signs_by_totals(amounts, totals, in_doubt) | signs_by_balance(grid, rows, block, column, amounts)
-    return any(signs.get(row) != 1 for row in in_doubt)
+    return [row for row, amount in amounts.items() if amount > 0 and grid.may_be_red(row, column.index)]
+
+
+def _allows_negative(column: MappedColumn) -> bool:
+    return Decimal(column.field.constraints.get("minimum", -1)) < 0
 
 
 def _amounts_by_row(grid: Grid, rows: Sequence[int], column: MappedColumn) -> dict[int, Decimal]:

@@ -72,6 +72,8 @@ class Record:
     has_stated_closing: bool = False
     # The row equals an earlier one, except in a column that is not read.
     is_lookalike: bool = False
+    # The column of an amount that was read as positive, although it is or may be red.
+    red_column: str = ""
     # The month of a ledger entry that states no day. Its date cell is empty.
     month: Period | None = None
     # The titles of the source file and sheet that the privacy scan reads together with the cells.

@@ -1,4 +1,4 @@
-"""Asks before publishing rows and cells that the clerk has hidden or struck out."""
+"""Asks before publishing rows and cells that the clerk has hidden, struck out or written in red."""
 
 from __future__ import annotations
 
@@ -10,31 +10,32 @@ from generator.importer.staging.preview_checks import unchanged_rows
 from generator.importer.staging.verdict import Witness
 from generator.read.formats.cells.grid import Grid, cell_name
 from generator.read.formats.cells.row_words import Role, answer_word
-from generator.read.grids.cell_findings import CellFinding, FindingFactory
+from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.row_data.row_records import Record
 
 _MAX_LISTED = 6
 
 
-def ask_about_hidden_rows(questions: RowQuestions) -> Iterator[CellFinding]:
-    """Yield a question for each struck-out or invisible row, and one for each sheet's hidden rows.
+def ask_about_marked_rows(questions: RowQuestions) -> Iterator[CellFinding]:
+    """Yield a question for each struck-out or invisible row, and one for a sheet's rows of each other mark.
 
     A row that the stored file already has is not asked about, so an answer lasts as long as the row does.
     """
-    sheets = dict.fromkeys((record.file, record.sheet) for record in questions.table.draft.records)
-    for sheet in sheets:
+    all_records = questions.table.draft.records
+    sheets_with_red = {(record.file, record.sheet) for record in all_records if record.red_column}
+    for sheet in dict.fromkeys((record.file, record.sheet) for record in all_records):
         grid = questions.grids.get(sheet)
         if grid is None:
             continue
-        if grid.struck_by_rule:
-            # The formula of a conditional format is not evaluated, so no cell is known to be struck out.
-            cells = _abbreviated_list(grid.struck_by_rule)
-            yield FindingFactory(*sheet, bool).finding("sheet-struck-by-rule", cells=cells)
-        if not (grid.hidden_rows or grid.struck or grid.unseen):
+        is_marked = grid.hidden_rows or grid.struck or grid.struck_by_rule or grid.unseen
+        if not is_marked and sheet not in sheets_with_red:
             continue
         records = [record for record in _new_records(questions) if (record.file, record.sheet) == sheet]
         proved = _proved_books(questions)
-        yield from _about_hidden(questions, [record for record in records if record.book not in proved], grid)
+        unproved = [record for record in records if record.book not in proved]
+        yield from _about_hidden(questions, unproved, grid)
+        yield from _about_struck_by_rule(questions, unproved, grid)
+        yield from _about_red(questions, records)
         for record in records:
             if not questions.is_answered(record):
                 yield from _about_struck(questions, record, grid, is_proved=record.book in proved)
@@ -48,15 +49,37 @@ def _new_records(questions: RowQuestions) -> list[Record]:
 
 
 def _about_hidden(questions: RowQuestions, records: Sequence[Record], grid: Grid) -> Iterator[CellFinding]:
-    """Ask at the first of the hidden ``records`` about all of them, because a filter may hide hundreds."""
     hidden = [record for record in records if record.row in grid.hidden_rows]
-    if not hidden:
+    yield from _ask_once(questions, "sheet-filtered" if grid.is_filtered else "sheet-hidden-rows", hidden)
+
+
+def _about_struck_by_rule(
+    questions: RowQuestions, records: Sequence[Record], grid: Grid
+) -> Iterator[CellFinding]:
+    """Ask about the rows that a conditional format covers. Its formula is not evaluated."""
+    columns = questions.table.draft.columns
+    covered = [
+        record
+        for record in records
+        if any(grid.may_be_struck(record.row, column) for column in columns[record.block].values())
+    ]
+    yield from _ask_once(questions, "sheet-struck-by-rule", covered)
+
+
+def _about_red(questions: RowQuestions, records: Sequence[Record]) -> Iterator[CellFinding]:
+    """Ask about red amounts. Any total or balance settles them, because it shows how they count."""
+    red = [record for record in records if record.red_column and not questions.is_witnessed(record)]
+    yield from _ask_once(questions, "sheet-red-figure", red)
+
+
+def _ask_once(questions: RowQuestions, code: str, records: Sequence[Record]) -> Iterator[CellFinding]:
+    """Ask at the first of ``records`` about all of them, because a filter or a rule may cover hundreds."""
+    if not records:
         return
-    first = min(hidden, key=lambda record: (record.is_opening, record.row))
+    first = min(records, key=lambda record: (record.is_opening, record.row))
     if questions.is_answered(first):
         return
-    rows = _abbreviated_list([str(row + 1) for row in sorted({record.row for record in hidden})])
-    code = "sheet-filtered" if grid.is_filtered else "sheet-hidden-rows"
+    rows = _abbreviated_list([str(row + 1) for row in sorted({record.row for record in records})])
     yield questions.ask(code, first, "", rows=rows, **_how_to_confirm(first))
 
 
