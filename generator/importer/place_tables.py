@@ -34,7 +34,7 @@ from generator.importer.recognise.join_tables import differing_words
 from generator.importer.recognise.last_balances import (
     closings_of,
 )
-from generator.importer.recognise.opening_rows import with_opening_of_title
+from generator.importer.recognise.opening_rows import with_opening_of_title, with_openings_worded
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.recognise.published_rows import Cells, rows_by_day
 from generator.importer.staging.import_target import ImportState, is_outside, path_of, target_of
@@ -72,6 +72,7 @@ def place_tables(
         proved, verdict = prove_table(with_doubts(draft, pictures, run.report.skipped), closings)
         if draft.opening is not None and not closings(draft.village, draft.item, draft.period):
             proved = with_opening_of_title(proved, run.stored_package(draft.village))
+        proved = with_openings_worded(proved, run.config.settings.language)
         proved = with_opening_as_stored(proved, run.config)
         proved, kept_findings, links = _merge_with_records(file, proved, drafts, run)
         proved = without_outdated_guesses(proved)

@@ -173,3 +173,13 @@ def test_an_opening_row_that_is_read_as_a_stated_balance_is_not_repeated(tmp_pat
     cunwu("import", tmp_path / "new.csv", *where, "--replace", "--root", root)
 
     assert ledger(root, "2026-02.csv") == stored.replace("3200", "2300")
+
+
+def test_an_english_county_describes_an_added_opening_row_in_english(tmp_path: Path):
+    root = county(tmp_path, "en", {})
+    written(tmp_path, "new.csv", OPENING_IN_TITLE.replace("2026-02-20,Canal repair,,3200\n", ""))
+    where = ("--village", "xi", "--item", "finance", "--period", "2026-02")
+
+    cunwu("import", tmp_path / "new.csv", *where, "--root", root)
+
+    assert "2026-02-01,,Balance brought forward," in ledger(root, "2026-02.csv")

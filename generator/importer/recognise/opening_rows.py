@@ -9,6 +9,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
+from generator.core.language.languages import ENGLISH
+from generator.core.values.english_names import english_word
 from generator.core.values.item import TableSchema
 from generator.core.values.resource import Package
 from generator.importer.recognise.last_balances import series_columns
@@ -55,6 +57,19 @@ def with_opening_of_title(draft: ParsedTable, stored: Package) -> ParsedTable:
     return with_opening_rows(draft, [with_balance(entry, draft.opening, schema)])
 
 
+def with_openings_worded(draft: ParsedTable, language: str) -> ParsedTable:
+    """Return ``draft`` with the description of each added opening row in the county's ``language``."""
+    lead = draft.item.schema.name_of("lead")
+    if language != ENGLISH or lead is None:
+        return draft
+    description = {lead: english_word(_BROUGHT_FORWARD)}
+    records = (
+        replace(record, cells=record.cells | description) if record.is_generated else record
+        for record in draft.records
+    )
+    return replace(draft, records=tuple(records))
+
+
 def with_balance(row: Record, balance: Decimal, schema: TableSchema) -> Record:
     """Return a copy of ``row`` that states ``balance``."""
     column = schema.field_named(row.ledger_columns.balance)
@@ -78,6 +93,7 @@ def _brought_forward(source: Record, draft: ParsedTable) -> Record:
         file=source.file,
         sheet=source.sheet,
         is_opening=True,
+        is_generated=True,
         has_balance=source.has_balance,
         ledger_columns=source.ledger_columns,
     )

@@ -48,6 +48,8 @@ class Record:
     # The names of the virtual columns for fields that the sheet lacks, by index.
     added: Mapping[int, str] = field(default_factory=dict)
     is_opening: bool = False
+    # The import added the row, so its description is not the clerk's.
+    is_generated: bool = False
     # A verified total includes the record.
     is_summed: bool = False
     # The sheet states the balance, so it is not a derived balance.
