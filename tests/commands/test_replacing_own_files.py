@@ -164,6 +164,24 @@ def test_an_opening_balance_stays_where_the_file_has_it(
     assert "[opening-undeclared]" not in done.stdout
 
 
+def test_each_book_keeps_its_opening_row_if_its_sheet_has_the_balance_in_the_title(tmp_path: Path):
+    stored = (
+        "日期,摘要,账户,收入,支出\n2026-02-01,上月结转,银行,700,\n2026-02-01,上月结转,现金,50,\n"
+        "2026-02-08,收鱼塘租金,银行,8000,\n2026-02-20,付修渠款,银行,,3200\n2026-02-21,买墨粉,现金,,20\n"
+    )
+    root = county(tmp_path, "zh-Hans", {"2026-02.csv": stored})
+    heading = "日期,摘要,收入,支出\n"
+    bank = f"银行存款日记账\n期初余额：700\n{heading}2026-02-08,收鱼塘租金,8000,\n2026-02-20,付修渠款,,2300\n"
+    written(tmp_path, "bank.csv", bank)
+    written(tmp_path, "cash.csv", f"现金日记账\n期初余额：50\n{heading}2026-02-21,买墨粉,,20\n")
+    where = ("--village", "xi", "--item", "finance", "--period", "2026-02")
+
+    done = cunwu("import", tmp_path / "bank.csv", tmp_path / "cash.csv", *where, "--replace", "--root", root)
+
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert ledger(root, "2026-02.csv") == stored.replace("3200", "2300")
+
+
 def test_an_opening_row_that_is_read_as_a_stated_balance_is_not_repeated(tmp_path: Path):
     stored = OPENING_AS_ROW.replace(",", ";").replace("700", "52,000") + ";Total;8000;3200\n"
     root = county(tmp_path, "en", {"2026-02.csv": stored})

@@ -241,10 +241,10 @@ def _opening_of(
     """Return the opening balance of the account whose first entry is ``first``, if it is known."""
     if is_only_account:
         return last_closing if draft.opening is None else draft.opening
-    return _stated_opening(draft, first) if last_closing is None else last_closing
+    return stated_opening(draft, first) if last_closing is None else last_closing
 
 
-def _stated_opening(draft: ParsedTable, record: Record) -> Decimal | None:
+def stated_opening(draft: ParsedTable, record: Record) -> Decimal | None:
     """Return the one opening that appears in the titles or notes of a record's own sheet."""
     claims = (claim for claim in draft.claims if (claim.file, claim.sheet) == (record.file, record.sheet))
     stated = {claim.amount for claim in claims if claim.role is Role.OPENING}

@@ -7,43 +7,75 @@ removed row.
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from decimal import Decimal
 
 from generator.core.config.county_config import CountyConfig
+from generator.core.values.item import TableSchema
+from generator.importer.recognise.join_tables import stated_opening
 from generator.importer.recognise.opening_rows import with_balance, with_records
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.staging.import_target import saved_table_of
-from generator.read.grids.row_data.book_balances import by_account
+from generator.read.grids.answers import Series
 from generator.read.grids.row_data.row_records import Record
 from generator.read.grids.schema_roles import is_ledger
 
 
 def with_opening_as_stored(draft: ParsedTable, config: CountyConfig) -> ParsedTable:
-    """Return the ``draft`` of one book with an opening row only if the file that it replaces has one."""
-    if not is_ledger(draft.item.schema) or not draft.is_sound or len(by_account(draft.records)) != 1:
+    """Return ``draft`` with its opening balances as rows only if the file that it replaces has them so."""
+    if not is_ledger(draft.item.schema) or not draft.is_sound or not draft.records:
         return draft
     stored = saved_table_of(draft, config)
-    if stored is None or len(by_account(stored.records)) != 1:
+    if stored is None or not stored.records:
         return draft
+    schema = draft.item.schema
+    first_rows = _first_rows(draft.records, schema)
+    stored_rows = _first_rows(stored.records, schema)
+    if len(first_rows) > 1 or len(stored_rows) > 1:
+        return _with_rows_of_books(draft, first_rows, stored_rows)
+    first = draft.records[0]
     first_stored = stored.records[0]
-    if first_stored.is_opening and not stored.states_opening:
-        return _with_opening_row(draft, first_stored)
     if stored.states_opening and not first_stored.is_opening:
         return _without_opening_row(draft)
-    return draft
-
-
-def _with_opening_row(draft: ParsedTable, stored_row: Record) -> ParsedTable:
-    """Put an opening balance that the sheet states apart from its rows into a copy of ``stored_row``."""
-    first = draft.records[0]
-    if first.is_opening or draft.opening is None:
+    if stored.states_opening or not first_stored.is_opening or first.is_opening or draft.opening is None:
         return draft
+    return with_records(draft, [_opening_row(draft, first, first_stored, draft.opening), *draft.records])
+
+
+def _first_rows(records: Sequence[Record], schema: TableSchema) -> dict[Series, Record]:
+    """Return the first row of each book. An empty cell names the default owner or account."""
+    rows: dict[Series, Record] = {}
+    for record in records:
+        book = tuple(record.cells[field.name] or field.default for field in schema.book_fields)
+        rows.setdefault(book, record)
+    return rows
+
+
+def _with_rows_of_books(
+    draft: ParsedTable, first_rows: Mapping[Series, Record], stored_rows: Mapping[Series, Record]
+) -> ParsedTable:
+    """Give each book its stored opening row, if its own sheet states the opening apart from the rows."""
+    rows = []
+    for book, first in first_rows.items():
+        stored_row = stored_rows.get(book)
+        if first.is_opening or stored_row is None or not stored_row.is_opening:
+            continue
+        opening = stated_opening(draft, first)
+        # A sheet with several books may state the sum of their openings.
+        if opening is not None and first.balance == opening + first.net_amount:
+            rows.append(_opening_row(draft, first, stored_row, opening))
+    return with_records(draft, [*rows, *draft.records]) if rows else draft
+
+
+def _opening_row(draft: ParsedTable, first: Record, stored_row: Record, opening: Decimal) -> Record:
+    """Return a copy of ``stored_row`` that states ``opening`` for the book of the entry ``first``."""
     book = dict(zip(first.ledger_columns.book, first.book, strict=True))
     cells = dict.fromkeys(first.cells, "") | stored_row.cells | book
     row = replace(
         stored_row, cells=cells, row=first.row, block=first.block, file=first.file, sheet=first.sheet
     )
-    return with_records(draft, [with_balance(row, draft.opening, draft.item.schema), *draft.records])
+    return with_balance(row, opening, draft.item.schema)
 
 
 def _without_opening_row(draft: ParsedTable) -> ParsedTable:
