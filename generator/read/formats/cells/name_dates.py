@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
+from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.period import Period
@@ -38,12 +39,20 @@ _SPELLINGS = (
     (rf"{_FIRST}{_GAP}{_YEAR}(?![\d年])", r"\2年\1月"),
     (rf"(?<!\d[-—–._ ]){_YEAR}(?![\d年])", r"\1年"),
 )
-# A part of a year, followed by the year. Without the year, "May" and "Jun" may be names.
-_WORDED_PERIOD = lazy_regex(
-    rf"(?i)\b(?:{MONTH_NAME}|q[1-4]|h[12]|(?:first|second|third|fourth) (?:quarter|half))"
-    rf"{_GAP}(?:of )?{_YEAR}(?!\d)"
-)
+_QUARTER_OR_HALF = "q[1-4]|h[12]|(?:first|second|third|fourth) (?:quarter|half)"
+_WITH_YEAR = lazy_regex(rf"(?i)\b(?:{MONTH_NAME}|{_QUARTER_OR_HALF}){_GAP}(?:of )?{_YEAR}(?!\d)")
+# Without a year, a short form such as "Jun" may be a name.
+_WITHOUT_YEAR = lazy_regex(rf"(?i)\b(?:{'|'.join(MONTHS)}|{_QUARTER_OR_HALF})\b")
 _PART_OF_YEAR = r"[\d一二三四五六七八九十元正腊][月季]|半年|(?<![a-z])[qh](?![a-z])|年[-—–._]\d"
+
+
+class WordedPeriod(NamedTuple):
+    """A period such as "September 2026", between the words before it and the words after it."""
+
+    before: str
+    period: Period
+    after: str
+    has_year: bool
 
 
 def period_in_name(stem: str) -> Period | None:
@@ -61,18 +70,24 @@ def period_in_name(stem: str) -> Period | None:
     return period if days <= {period.start.day, period.end.day} else None
 
 
-def worded_period(text: str) -> tuple[str, Period, str] | None:
-    """Return a period such as "September 2026", between the words before it and the words after it.
+def worded_period(text: str, year: int) -> WordedPeriod | None:
+    """Return the period that ``text`` names in words. It is in ``year`` unless the text gives its year.
 
     Return None if the period is only part of what ``text`` states, such as a date or a range of months.
     """
-    match = _WORDED_PERIOD.search(text)
+    match = _WITH_YEAR.search(text)
+    added_year = ""
+    if match is None:
+        match = _WITHOUT_YEAR.search(text)
+        added_year = f" {year}"
     if match is None:
         return None
-    period = period_in_name(match[0])
-    if period is None or period != period_in_name(text):
+    before = text[: match.start()]
+    after = text[match.end() :]
+    period = period_in_name(match[0] + added_year)
+    if period is None or period != period_in_name(before + match[0] + added_year + after):
         return None
-    return text[: match.start()], period, text[match.end() :]
+    return WordedPeriod(before, period, after, has_year=not added_year)
 
 
 def _as_title(stem: str) -> str:

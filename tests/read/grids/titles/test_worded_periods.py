@@ -32,6 +32,12 @@ def codes(title: str) -> list[str]:
         "Income and expenses for the third quarter of 2026",
         "Income and expenses\nSeptember 2026",
         "Period: September 2026",
+        "Income and expenses for September",
+        "Income and expenses for the month of November",
+        "Income and expenses for the third quarter",
+        "Income and expenses, September",
+        "September income and expenses",
+        "May Street\nIncome and expenses for September 2026",
     ],
 )
 def test_a_title_of_another_period_is_refused_once(title: str):
@@ -58,6 +64,16 @@ def test_a_title_of_another_period_is_refused_once(title: str):
         "Income and expenses\nClosing balance September 2026: 500",
         "Income and expenses\nThe rent is for September 2026.",
         "Income and expenses of Group 2, 2026",
+        "Income and expenses for October",
+        "Income and expenses for September and October",
+        "Income and expenses, July to December",
+        "Income and expenses, prepared in November",
+        "Income and expenses as of November 2",
+        "Income and expenses\nPrepared by May",
+        "Income and expenses\nTreasurer: June",
+        "Income and expenses for Jun",
+        "August Village income and expenses",
+        "May Street\nIncome and expenses for October",
     ],
 )
 def test_a_title_may_mention_another_period(title: str):
