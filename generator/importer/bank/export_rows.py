@@ -21,7 +21,7 @@ from generator.read.formats.cells.amounts import is_nothing, read_amount
 from generator.read.formats.cells.grid import Cell, cell_name
 from generator.read.formats.cells.normalise_label import normalise_label
 
-# An account number, possibly masked, in the same cell as a name: 某某商店(6200****1234).
+# An account number in the same cell as a name, often in brackets. Asterisks may mask its middle.
 _NUMBER_BY_NAME = lazy_regex(r"[\s/|,，:：(（-]*(?<![\d*])(?=[\d* -]*\d)[\d*][\d* -]{5,}[\s/|,，:：)）-]*")
 _WORDS = lazy_regex(r"[\u4e00-\u9fff]|^[A-Za-z ]+$")
 _OPENING = lazy_regex("^(?:期初|上期|上月|月初|承前|承上|接上页|上页)")

@@ -82,5 +82,5 @@ def test_the_demonstration_publishes_the_sample_a_commit_and_the_manual(installe
     public = tmp_path / "public"
     assert "https://pages.example/cunwu/qingshi/" in (public / "qingshi/index.html").read_text("utf-8")
     assert "The harvest was late" in (public / "en/willow/corrections/index.html").read_text("utf-8")
-    assert (public / "manual/tutorial/index.html").is_file()
+    assert (public / "manual/start/tutorial.html").is_file()
     assert wheel.name.split("-")[1] in (public / "disclosure-log.jsonl").read_text("utf-8")

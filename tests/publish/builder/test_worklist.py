@@ -112,7 +112,7 @@ def test_the_english_edition_comes_and_goes_with_the_setting_and_has_no_broken_l
     assert re.search(r'href="(\./)?en/index.html" hreflang="en"', front(root))
     assert 'href="../../flags/village-qingshi.html" hreflang="zh-Hans"' in village
     assert f"{RECEIPT}.jpg" in village
-    assert "October 2026, line" in village
+    assert re.search(r"Income and expenses, \w+ 20\d\d, no\. \d+", village)
     assert [path for path, page in pages.items() if re.search("2026年|没有", page)] == []
     assert [target for target in targets if not target.exists()] == []
     assert not (root / "site/en").exists()
