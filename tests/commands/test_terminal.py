@@ -16,7 +16,7 @@ from tests.support.cli import cunwu
 from tests.support.manual.blocks import Reader
 
 LEDGER = "content/qingxi/qingshi/finance/2026-10.csv"
-ROWS = "日期,摘要,收入,支出\n2026-10-01,上月结转,52000,\n2026-10-20,修水渠,,{}\n"
+ROWS = "日期,摘要,类别,收入,支出\n2026-10-01,上月结转,,52000,\n2026-10-20,修水渠,维修养护,,{}\n"
 COMMIT = "git -c user.name=a -c user.email=a@example.invalid commit --quiet --message 账"
 
 
@@ -67,7 +67,7 @@ def test_a_hook_quotes_the_staged_line_once(root: Path):
     lines = screen(on_terminal(root, f"git add --all; echo later >{LEDGER}; {COMMIT}"))
 
     assert len(lines) == 5
-    assert lines[2] == "     3 | 2026-10-20,修水渠,,三千"
+    assert lines[2] == "     3 | 2026-10-20,修水渠,维修养护,,三千"
 
 
 @pytest.mark.soak

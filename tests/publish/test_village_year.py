@@ -57,6 +57,12 @@ def assert_proved(county: YearCounty) -> None:
     assert "一个字节都不差" in county.run("reproduce", "HEAD~1", county.site, "--workers", "1")
 
 
+def joined_within_a_village(files: dict[str, bytes | None]) -> set[str]:
+    """Return a join's files, without a month that it takes from another village."""
+    (folder,) = {Path(path).parent for path, content in files.items() if content}
+    return {path for path in files if Path(path).parent == folder}
+
+
 @pytest.mark.parametrize("seed", with_soak(SEEDS, *set(SEEDS) - set(SHORT)))
 def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, seed):
     county, model = YearCounty(as_first_made(tmp_path_factory, make_county)), Model()
@@ -97,8 +103,8 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
         county.take(step)
 
         refiled = {path: content for refiling in refilings for path, content in refiling.files.items()}
-        joined = {path for refiling in refilings if refiling.name == "join" for path in refiling.files}
-        joined &= published
+        joins = [refiling for refiling in refilings if refiling.name == "join"]
+        joined = {path for join in joins for path in joined_within_a_village(join.files)} & published
         for path, content in refiled.items():
             stem = path.removesuffix(".csv")
             parts = [other for other in refiled if other.startswith(f"{stem}--") and refiled[other]]
