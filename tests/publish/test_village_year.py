@@ -69,7 +69,6 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
     files, why_moved, masked = {}, {}, set()
     reader = Reader(county.site)
     purposes = set()
-    published = set()
     for step in plan_year(seed):
         print(step)  # a failure shows the history that led to it
         county.take(step)
@@ -82,7 +81,6 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
         if step.kind != Kind.PUBLISH:
             continue
         model.publish(files, why_moved)
-        published |= {month.file for month in model.pages}
 
         assert_shows(county.site, model)
         reader.assert_finds_every_amount()
@@ -104,16 +102,16 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
 
         refiled = {path: content for refiling in refilings for path, content in refiling.files.items()}
         joins = [refiling for refiling in refilings if refiling.name == "join"]
-        joined = {path for join in joins for path in joined_within_a_village(join.files)} & published
+        joined = {path for join in joins for path in joined_within_a_village(join.files)}
         for path, content in refiled.items():
             stem = path.removesuffix(".csv")
             parts = [other for other in refiled if other.startswith(f"{stem}--") and refiled[other]]
             page = county.site / stem.removeprefix("content/qingxi/")
-            if path in joined or (parts and path in shown):
-                # A published month whose file is renamed, split or joined keeps its address.
-                assert page.exists(), path
-            elif not parts:
+            if not parts and (content is not None or path not in joined):
                 assert page.exists() == (content is not None), path
+            elif path in shown:
+                # A month that shows figures keeps its address when its file is renamed, split or joined.
+                assert page.exists(), path
         reader.assert_finds_every_amount()
         assert served.files_naming(county.site, removed) == []
     assert_proved(county)

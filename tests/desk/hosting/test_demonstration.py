@@ -69,7 +69,9 @@ def test_the_demonstration_lets_every_role_in_beside_its_site_and_is_made_once(t
         clerk = Visitor(desk)
         clerk.post("/sign-in", demo="clerk")
         signed_in = re.findall(r"\d{4}-\d\d-\d\d \d\d:\d\d", clerk.get("/account").text)[0]
-        assert abs(datetime.fromisoformat(f"{signed_in}+08:00") - datetime.now(UTC)) < timedelta(minutes=10)
+        # The demo has a fixed date, but the time of day is Beijing's.
+        elapsed = datetime.now(UTC) - datetime.fromisoformat(f"{signed_in}+08:00")
+        assert elapsed % timedelta(days=1) < timedelta(minutes=10)
 
 
 @pytest.mark.soak
