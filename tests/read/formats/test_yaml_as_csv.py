@@ -100,8 +100,12 @@ def write_tables(as_csv: Repo, as_yaml: Repo, rng: random.Random) -> set[str]:
 def readings(root: Path) -> Iterator[tuple[object, ...]]:
     """Yield the findings, and the rows of each table with the figures that were derived from them."""
     verdict = verdict_on(root)
+    # Only YAML has keys beside its list, so only there can one be reported as unpublished.
+    findings = [
+        finding for finding in verdict.findings if finding.code != "extra-unshown" or finding.place.column
+    ]
     yield from sorted(
-        (stem(finding.place.file), finding.code, finding.place.column or "") for finding in verdict.findings
+        (stem(finding.place.file), finding.code, finding.place.column or "") for finding in findings
     )
     for village in verdict.checked_villages.values():
         for resource in village.package.resources:

@@ -100,7 +100,8 @@ def _constraints(descriptor: dict[str, Any]) -> st.SearchStrategy[dict[str, Any]
     if kind in _WITH_LENGTHS:
         known |= {"minLength": st.integers(0, 3), "maxLength": st.integers(1, 6)}
     if kind == "string":
-        known["pattern"] = st.sampled_from(["[0-9]{3,4}", "甲|乙", "a|ab", ".*", "x?"])
+        # Without brackets, Frictionless lets an alternative match part of a cell, and cunwu does not.
+        known["pattern"] = st.sampled_from(["[0-9]{3,4}", "(甲|乙)", "(a|ab)", ".*", "x?"])
     words = ["甲", "乙", "现金", *TYPICAL["string"]] if kind == "string" else _BOUNDS.get(kind)
     if words and is_plain:
         known["enum"] = st.lists(st.sampled_from(words), min_size=1, unique=True)
