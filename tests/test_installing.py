@@ -321,7 +321,7 @@ def test_two_wheels_of_one_commit_are_the_same_bytes(tmp_path: Path, which: str)
 
     assert from_folder == wheel_from(f"git+{sources.root.as_uri()}", tmp_path / "second")
     commit = sources.git("rev-parse", "HEAD")[:10]
-    assert re.fullmatch(rf"0\.7\.0\+[0-9]{{8}}t[0-9]{{6}}\.g{commit}", from_folder[0])
+    assert re.fullmatch(rf"0\.8\.0\+[0-9]{{8}}t[0-9]{{6}}\.g{commit}", from_folder[0])
 
 
 @pytest.mark.soak
