@@ -17,12 +17,10 @@ from generator.render.portal.township_page import newest_books, total_of
 from tests.support.generated_books import FATES, Book, Month, generate
 from tests.support.pages.answers import text_of
 from tests.support.pages.drawing import SmallCounty, draw
-from tests.support.soak import with_soak
 
 TODAY = date(2026, 10, 20)
 # A seed decides the fate of a book, and whether a month has one sheet or one for each book.
-SEEDS = range(80)
-QUICK = (0, 1, 6, 7)
+SEEDS = (0, 1, 6, 7)
 OMISSION = re.compile(r"这一期没有([^。]+?)的账，未计入（[^）]*还有([\d,]+)元）")
 # The exact figure of a balance. A rounded one may come first, and May's is the year's opening.
 BALANCE = re.compile(
@@ -96,7 +94,7 @@ def assert_true_balance(page: str, month: Month) -> int:
     return expected
 
 
-@pytest.mark.parametrize("seed", with_soak(SEEDS, *(seed for seed in SEEDS if seed not in QUICK)))
+@pytest.mark.parametrize("seed", SEEDS)
 def test_both_workflows_give_the_model_s_books_and_balances(tmp_path: Path, seed: int):
     months = generate(Random(seed), FATES[seed % len(FATES)])
     by_book = bool(seed // len(FATES) % 2)

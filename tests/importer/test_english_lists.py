@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import shlex
 from pathlib import Path
 
 import pytest
@@ -51,26 +50,6 @@ def test_a_conflict_quotes_both_schemes_with_their_spaces(county: NewCounty):
     output = display(county, PAID, "--slug", "clean-stove", name="School bus fares", code=1)
 
     assert "filed as “Clean stove grant”, but it also mentions “School bus fares”" in output
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize(
-    ("second", "code"),
-    [
-        ("name,amount\nChen Bing,900\n", "sheet-rows-lost"),
-        (f"2026年7月耕地地力保护补贴发放表\n{PAID}Wu Wu,70\n", "sheet-span-shorter"),
-        (f"耕地地力保护补贴甲类表\n{PAID}", "sheet-words-unread"),
-    ],
-)
-def test_a_suggested_answer_works_when_it_is_pasted_into_a_shell(county: NewCounty, second, code):
-    display(county, PAID, "--slug", "farmland")
-    correction = ("--slug", "farmland", "--replace")
-    asked = display(county, second, *correction, code=int(code != "sheet-words-unread"))
-    (option,) = re.findall(rf"(--map \S+) \[{code}\]", asked)
-
-    output = display(county, second, *correction, *shlex.split(option))
-
-    assert code not in output
 
 
 def test_no_english_message_puts_an_option_in_curly_quotes():

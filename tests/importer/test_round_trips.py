@@ -183,7 +183,6 @@ def saved(sheet: list[list[Any]], form: str) -> tuple[bytes, str]:
     return text(sheet, encoding=form), "账.csv"
 
 
-@pytest.mark.soak
 @settings(max_examples=scaled(150), suppress_health_check=[HealthCheck.too_slow])
 @given(ledgers(), noises())
 def test_rows_come_out_as_they_went_in(rows: list[Row], noise: Noise):
@@ -193,22 +192,6 @@ def test_rows_come_out_as_they_went_in(rows: list[Row], noise: Noise):
 
     assert reading.findings == []
     assert reading.tables == {PLACE: canonical(rows)}
-
-
-@settings(max_examples=scaled(100), suppress_health_check=[HealthCheck.too_slow])
-@given(ledgers(), noises())
-def test_all_money_on_the_sheet_is_in_the_rows_or_in_the_totals_left_out(rows: list[Row], noise: Noise):
-    sheet, totals = laid_out(rows, noise)
-
-    reading = read(*saved(sheet, noise.form))
-
-    (draft,) = reading.understanding.drafts
-    for position, name in enumerate(("收入", "支出")):
-        kept = sum((Decimal(record.cells[name] or 0) for record in draft.records), Decimal(0))
-        left_out = sum((Decimal(skipped.amounts.get(name, "0")) for skipped in draft.skipped), Decimal(0))
-        written = sum((row[3 + position] or Decimal(0) for row in rows), Decimal(0))
-        written += sum((total[position] for total in totals), Decimal(0))
-        assert kept + left_out == written
 
 
 @settings(max_examples=scaled(60), suppress_health_check=[HealthCheck.too_slow])

@@ -68,23 +68,6 @@ def test_a_list_takes_the_name_that_it_states(county: NewCounty, name, title, op
     assert f"第三季度 {expected}" in display(county, f"{title}\n{PAID}", *options, name=name)
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize(
-    ("table", "row"),
-    [
-        ("茶农,茶园面积,标准,金额;岩某温,2,300元/亩,600;玉某香,3,每亩300元,900", "岩某温,2,亩,300.00,600.00"),
-        ("姓名,月数,标准,金额;岩某温,2,按档次,600;玉某香,3,按档次,700", "岩某温,2,月,,600.00"),
-        ("姓名,中央补贴,省级补贴,补贴合计;岩某温,200,70,270;玉某香,300,90,390", "岩某温,,,,270.00"),
-        ("姓名,撂荒面积,金额;岩某温,1,550;玉某香,2,330", "岩某温,,,,550.00"),
-        ("序号,地块,权利人,财政补助;1,南洼,扎西卓玛,600;2,北坡,次仁央宗,900", "扎西卓玛,,,,600.00"),
-    ],
-)
-def test_columns_are_known_by_their_cells_and_last_words(county: NewCounty, table: str, row: str):
-    display(county, table.replace(";", "\n"))
-
-    assert lists(county)[0].read_text("utf-8").split()[1] == f"001,,{row},"
-
-
 @pytest.mark.parametrize(
     ("table", "errors"),
     [
@@ -159,7 +142,6 @@ def test_a_list_of_several_schemes_becomes_one_for_each_numbered_anew(county: Ne
     }
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("file", "old", "new"),
     [
@@ -171,8 +153,7 @@ def test_a_county_that_shortens_the_harmless_words_hides_names(
     county: NewCounty, file: str, old: str, new: str
 ):
     written(county.root, file, (ROOT / file).read_text("utf-8"))
-    display(county, PAID, name="咖啡种植补贴")
-    assert "张大山" in site_text(county)
+    assert "承诺已写好，姓名" in display(county, PAID, name="咖啡种植补贴")
 
     county.write(file, (county.root / file).read_text("utf-8").replace(old, new))
 

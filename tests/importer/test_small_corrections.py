@@ -242,14 +242,6 @@ def test_a_summary_is_not_rewritten_from_a_ledger_that_it_never_agreed_with(root
     assert (codes(report), report.following) == (["sheet-other-wrong"], [])
 
 
-@pytest.mark.soak
-def test_more_than_9999_rows_go_in(root):
-    report = put(root, persons(*(f"田某{chr(0x4E00 + n)}" for n in range(10_001))))
-
-    assert not report.has_errors
-    assert report.placed[0].rows()[-1]["编号"] == "10001"
-
-
 def test_a_county_whose_schema_has_too_few_digits_is_reported_once(root):
     schema = root / "schemas/subsidy.yaml"
     narrow = schema.read_text("utf-8").replace("{3,6}", "{3,3}")

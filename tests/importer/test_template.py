@@ -20,7 +20,6 @@ from generator.importer.staging.table_csv import difference
 from generator.render.portal.example_rows import example_rows
 from tests.support.cli import chinese_in
 from tests.support.importer.reading import county, read
-from tests.support.soak import with_soak
 
 TABLES = [
     version
@@ -119,7 +118,7 @@ def test_a_template_shows_every_column_with_a_note_and_lets_only_cells_be_writte
     assert sheet.freeze_panes == "A4"
 
 
-@pytest.mark.parametrize("key", with_soak(BY_NAME, *BY_NAME.keys() - {"finance", "subsidy", "contracts"}))
+@pytest.mark.parametrize("key", ["finance", "subsidy", "contracts"])
 def test_an_english_template_is_english_and_is_imported_as_it_is(key: str):
     item = BY_NAME[key]
     slug, name, period = location_for(item)

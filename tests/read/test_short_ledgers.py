@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import shutil
 from pathlib import Path
 
 import pytest
-from frictionless import Package
 
 from tests.support.cli import cunwu
-from tests.support.counties import ROOT, county_at, lean, verdict_on, written
+from tests.support.counties import county_at, lean, verdict_on, written
 from tests.support.git.repositories import Repo
 
 pytestmark = pytest.mark.slow
@@ -85,15 +83,3 @@ def test_only_fix_rewrites_a_file_and_only_a_committed_one_without_findings(root
         "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注",
         "001,2026-02-03,,修水渠,,,,,300.00,,",
     ]
-
-
-@pytest.mark.soak
-def test_the_page_names_no_account_and_its_download_passes_stock_frictionless(root: Path):
-    shutil.copy(ROOT / "mkdocs.yml", root)
-    shutil.copytree(ROOT / "site_config/theme", root / "site_config/theme")
-    assert cunwu("build", "--as-of", "2026-03-10", "--workers", "1", cwd=root).returncode == 0
-
-    page = (root / "site/xi/finance/2026-02/index.html").read_text("utf-8")
-    assert ("5,500.00" in page, "未分账户" in page, page.count("所列各笔相加")) == (True, False, 1)
-    report = Package(str(root / "site/xi/data/datapackage.json")).validate()
-    assert report.valid, report.flatten(["type", "note"])

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import re
 from datetime import date
 from pathlib import Path
@@ -180,23 +179,6 @@ def test_a_negative_entry_that_names_its_voucher_needs_no_words(root: Path, link
     table = hand_in(root, 7, *rows, more=",凭证号,关联")
 
     assert facts(table, "reversal-untold", "column") == asked
-
-
-@pytest.mark.soak
-def test_waiving_the_remark_changes_nothing_that_the_log_holds_of_the_month(root: Path):
-    hand_in(root, 7, "修路工程款,,38400")
-    schema = root / "schemas/finance.yaml"
-
-    def built() -> tuple[str, bool]:
-        cunwu("build", "--root", root, "--as-of", "2026-10-20", "--workers", "1")
-        shown = next(root.glob("**/xi/shown.json"))
-        page = (shown.parent / "finance/2026-07/index.html").read_text("utf-8")
-        return json.loads(shown.read_bytes())["records"]["finance/2026-07.csv"], "需要说明" in page
-
-    aspects, is_asked = built()
-    schema.write_text(schema.read_text("utf-8").replace("if_used: 备注", ""), "utf-8")
-
-    assert (is_asked, built()) == (False, (aspects, True))
 
 
 def test_a_fixed_deposit_gets_no_category_and_its_interest_is_earned(root: Path):

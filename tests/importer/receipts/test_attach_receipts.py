@@ -5,7 +5,6 @@ from __future__ import annotations
 import hashlib
 import random
 import re
-import time
 from collections.abc import Iterator
 from dataclasses import dataclass
 from io import BytesIO
@@ -332,12 +331,11 @@ def test_an_erased_receipt_cannot_be_attached_again(tmp_path: Path):
     assert codes(attached(root, spot_in(root, ROW), offer())) == ["attach-erased"]
 
 
-@pytest.mark.soak
 def test_more_receipts_than_a_cell_holds_are_refused_and_none_is_stored(tmp_path: Path):
     root = county_with_store(tmp_path)
     offers = []
     for shade in range(100, 170):
-        Image.new("L", (400, 300), shade).save(picture := BytesIO(), "PNG")
+        Image.new("L", (40, 30), shade).save(picture := BytesIO(), "PNG")
         offers.append(offer(picture.getvalue(), f"{shade}.png"))
 
     assert codes(attached(root, spot_in(root, ROW), *offers)) == ["attach-too-many"]
@@ -397,23 +395,6 @@ def test_lists_name_every_receipt_and_what_nobody_names_any_more(tmp_path: Path)
     outcome = detach_receipt(config, spot_in(root, ROW), first.sha256)
     outcome.path.write_bytes(outcome.content)
     assert list(unused_receipts(config, county, store)) == [f"{first.sha256[:2]}/{first.sha256}.jpg"]
-
-
-@pytest.mark.soak
-def test_a_hundred_photographs_are_attached_in_half_a_minute(tmp_path: Path):
-    root = county_with_store(tmp_path)
-    shots = [photograph(1600, 1200, text=f"RECEIPT {number}") for number in range(100)]
-    offers = [UploadedFile(f"{n}.jpg", shot, f"第 {n} 张") for n, shot in enumerate(shots[:50])]
-    more = [UploadedFile(f"{n}.jpg", shot, f"第 {n} 张") for n, shot in enumerate(shots[50:], start=50)]
-
-    started = time.process_time()
-    attached(root, spot_in(root, ROW), *offers)
-    outcome = attached(root, spot_in(root, "003"), *more)
-    seconds = time.process_time() - started
-
-    assert len(outcome.added) == 50
-    assert len(stored(root)) == 100
-    assert seconds < 30
 
 
 def test_the_stored_receipt_matches_the_record(tmp_path: Path):

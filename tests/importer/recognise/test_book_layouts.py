@@ -120,7 +120,7 @@ def published_figures(county: SmallCounty) -> Counter[tuple[Name, str]]:
 
 
 CSV_LAYOUTS = ["one table", "a file for each book", "by quarter"]
-SEEDS = [0, 1, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(2, 8))]
+SEEDS = [0, 1]
 
 
 @pytest.mark.parametrize("seed", SEEDS)

@@ -2,18 +2,12 @@
 
 from __future__ import annotations
 
-import csv
-from datetime import date
-from decimal import Decimal
 from pathlib import Path
-from typing import Any
 
 import pytest
 
-from generator.core.values.period import read_stem
-from generator.importer.staging.table_csv import csv_content, difference, parse_table_rows
+from generator.importer.staging.table_csv import csv_content
 from generator.read.folders.find_files import list_files
-from tests.support.importer.making import xlsx
 from tests.support.importer.reading import ROOT, asked_for, county, read
 
 
@@ -29,41 +23,6 @@ def tables() -> list[tuple[str, str]]:
 
 
 TABLES = tables()
-
-
-def typed(text: str, kind: str) -> Any:
-    """Return a cell as a clerk's spreadsheet holds it."""
-    if not text:
-        return None
-    if kind in ("number", "integer"):
-        return float(Decimal(text))
-    return date.fromisoformat(text) if kind == "date" else text
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize(("slug", "path"), TABLES, ids=[Path(path).parent.name for _slug, path in TABLES])
-def test_a_table_of_the_sample_comes_back_from_a_workbook(slug: str, path: str):
-    config, walked = county()
-    village = walked.village_named(slug)
-    assert village is not None
-    place = Path(path)
-    period, own_slug = read_stem(place.stem)
-    item = config.catalogue.governing(place.parent.name, period)
-    assert item is not None
-    with place.open(encoding="utf-8-sig", newline="") as lines:
-        records = list(csv.DictReader(lines))
-    fields = item.schema.columns_of(records[0])
-    rows = [[typed(record[field.name], field.type) for field in fields] for record in records]
-    content = xlsx([[f"{village.name}{period.title}"], [field.name for field in fields], *rows])
-
-    reading = read(content, asked=asked_for(item=item.name, village=slug, period=period.text, slug=own_slug))
-
-    usual = (":sheet-personal-column", ":sheet-remarks-unread")
-    assert [remark for remark in reading.findings if not remark.endswith(usual)] == []
-    (draft,) = reading.understanding.drafts
-    before = parse_table_rows(place.read_bytes(), item.schema)
-    assert before is not None
-    assert not difference(item.schema, before, draft.rows)
 
 
 @pytest.mark.parametrize(("slug", "path"), TABLES, ids=[Path(path).parent.name for _slug, path in TABLES])

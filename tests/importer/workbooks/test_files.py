@@ -15,10 +15,9 @@ from tests.support.importer.odd_files import (
     mixed,
 )
 from tests.support.importer.reading import read
-from tests.support.soak import with_soak
 
 
-@pytest.mark.parametrize("name", with_soak(FILES, "a million rows"))
+@pytest.mark.parametrize("name", FILES)
 def test_a_file_that_cannot_be_read_is_refused_in_one_remark(name: str):
     file, make, remark = FILES[name]
 

@@ -17,7 +17,6 @@ from generator.privacy.scan.scan_git import scan_range, scan_staged
 from generator.read.formats.yaml_table import yaml_table
 from tests.support.counties import AS_OF, county_at, verdict_on
 from tests.support.git.repositories import Repo
-from tests.support.soak import with_soak
 from tests.support.yaml_tables import csv_of, yaml_of
 
 pytestmark = pytest.mark.slow
@@ -129,16 +128,13 @@ def stem(path: str) -> str:
     return path.removesuffix(".csv").removesuffix(".yaml")
 
 
-@pytest.mark.parametrize("seed", with_soak(range(1, 12), *range(2, 12)))
-def test_every_public_table_has_the_same_rows_findings_and_verdicts_in_both_formats(
-    tmp_path: Path, seed: int
-):
+def test_every_public_table_has_the_same_rows_findings_and_verdicts_in_both_formats(tmp_path: Path):
     as_csv = Repo(county_at(tmp_path / "csv"))
     as_yaml = Repo(county_at(tmp_path / "yaml"))
     as_csv.commit()
     as_yaml.commit()
 
-    items = write_tables(as_csv, as_yaml, random.Random(seed))
+    items = write_tables(as_csv, as_yaml, random.Random(1))
 
     assert {"finance", "finance_summary", "subsidy_totals", "contracts"} <= items
     assert list(readings(as_yaml.root)) == list(readings(as_csv.root))

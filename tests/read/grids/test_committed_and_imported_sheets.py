@@ -11,30 +11,24 @@ from tests.support.importer.outcomes import put
 from tests.support.readers.committing import as_csv, committed, errors_of, flows_of
 from tests.support.readers.roads import KINDS, RIGHT, STOPPED, WRONG, imported, record_of, sheets, verdict
 from tests.support.readers.saving import WAYS, saved
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
 WORDS = pytest.mark.parametrize("words", [USUAL, UNHEARD], ids=["usual words", "unheard-of words"])
 
 
-def codes(record) -> set[str]:
-    return {code for _line, code in errors_of(record)}
-
-
 @pytest.mark.parametrize("kind", KINDS)
 @WORDS
-@pytest.mark.parametrize("count", with_soak((40, 1000), 1000))
-def test_a_committed_sheet_is_never_misread(kind: str, words, count: int):
+def test_a_committed_sheet_is_never_misread(kind: str, words):
     assert [
-        seed for seed, sheet in sheets(kind, words, 8, count) if verdict(sheet, record_of(sheet)) == WRONG
+        seed for seed, sheet in sheets(kind, words, 8, 40) if verdict(sheet, record_of(sheet)) == WRONG
     ] == []
 
 
 @pytest.mark.parametrize("kind", KINDS)
 @WORDS
-@pytest.mark.parametrize("count", with_soak((20, 400), 400))
-def test_a_clerk_s_own_wrong_total_or_closing_never_passes_in_silence(kind: str, words, count: int):
+def test_a_clerk_s_own_wrong_total_or_closing_never_passes_in_silence(kind: str, words):
+    count = 20
     mistaken = [
         (seed, sheet) for seed, sheet in sheets(kind, words, 6, count, "mistake") if sheet.is_mistaken
     ]
@@ -47,8 +41,8 @@ def test_a_clerk_s_own_wrong_total_or_closing_never_passes_in_silence(kind: str,
         assert verdict(sheet, record) in ((STOPPED, RIGHT) if is_told else (STOPPED,)), seed
 
 
-@pytest.mark.parametrize("count", with_soak((40, 1000), 1000))
-def test_nineteen_in_twenty_ledgers_that_import_takes_are_taken_when_committed(count: int):
+def test_nineteen_in_twenty_ledgers_that_import_takes_are_taken_when_committed():
+    count = 40
     taken = [
         sheet for _seed, sheet in sheets("ledger", USUAL, 3, count) if imported(sheet, is_csv=True) == RIGHT
     ]
@@ -58,17 +52,8 @@ def test_nineteen_in_twenty_ledgers_that_import_takes_are_taken_when_committed(c
     assert sum(verdict(sheet, record) == RIGHT for sheet, record in records) >= 0.95 * len(records)
 
 
-@pytest.mark.soak
-def test_one_honest_ledger_in_a_hundred_at_most_is_asked_whether_a_row_is_an_entry():
-    asked = [
-        seed for seed, sheet in sheets("ledger", USUAL, 3, 3000) if "row-doubt" in codes(record_of(sheet))
-    ]
-
-    assert len(asked) <= 30
-
-
-@pytest.mark.parametrize("count", with_soak((25, 500), 500))
-def test_what_import_writes_is_taken_when_committed_however_it_is_saved_again(count: int):
+def test_what_import_writes_is_taken_when_committed_however_it_is_saved_again():
+    count = 25
     tried = 0
     for seed, sheet in sheets("ledger", USUAL, 3, count):
         report, chance = put(("表.csv", as_csv(sheet.rows).encode())), Random(seed)

@@ -127,15 +127,6 @@ def test_every_type_format_and_constraint_is_judged_as_frictionless_judges_it(da
     assert differences(field, data.draw(cells_of(field))) == []
 
 
-@pytest.mark.soak
-@given(st.data())
-@settings(max_examples=5_000)
-def test_many_more_cells_are_judged_as_frictionless_judges_them(data: st.DataObject):
-    field = data.draw(kinds())
-
-    assert differences(field, data.draw(cells_of(field))) == []
-
-
 @given(st.data())
 @settings(max_examples=scaled(100))
 def test_a_key_is_repeated_or_missing_where_frictionless_says_so(data: st.DataObject):
@@ -146,7 +137,6 @@ def test_a_key_is_repeated_or_missing_where_frictionless_says_so(data: st.DataOb
 
 
 UUID = "95ecc380-afe9-11e4-9b6c-751b66dd541e"
-POINT = '{"type": "Point", "coordinates": [106.5, 29.5]}'
 # What the documentation of Table Schema and of Frictionless says of each type, option and constraint, in
 # cases of our own: the descriptor besides name and type, a cell, and its value or the rule that it breaks.
 DOCUMENTED: list[tuple[str, dict[str, Any], str, Any]] = [

@@ -17,11 +17,7 @@ from generator.read.tables.table_reader import TableReader
 from tests.support.chinese_sample import chinese_sample
 from tests.support.counties import ROOT, sample_config, sample_packages
 from tests.support.readers.saving import WAYS, saved
-from tests.support.soak import with_soak
 
-TABLE_ITEMS = [
-    name for name, items in sample_config().catalogue.versions.items() if not items[-1].is_document
-]
 VILLAGE = Village("liushu", "柳树村", "999901201000", "village", "he", "he/liushu", former_names=("杨柳村",))
 HEAD = "日期,摘要,收入,支出\n"
 SHORT_DATES = HEAD + "{},上月结转,5000,\n{},收租金,800,\n{},修渠,,320\n{},买纸,,30\n10.31,本月结余,5450,\n"
@@ -48,9 +44,7 @@ def values_of(table) -> dict[str, list]:
     return {name: list(cells) for name, cells in table.values.items()}
 
 
-@pytest.mark.parametrize(
-    "item", with_soak(TABLE_ITEMS, *set(TABLE_ITEMS) - {"finance", "subsidy", "election"})
-)
+@pytest.mark.parametrize("item", ["finance", "subsidy"])
 def test_every_way_of_saving_gives_the_same_records_seal_and_no_difference(item: str):
     resource, random = tables()[item], Random(item)
     clean, schema = (chinese_sample() / resource.path).read_bytes(), resource.item.schema

@@ -57,23 +57,6 @@ def lying_bomb() -> bytes:
     return bytes(content)
 
 
-def million_rows() -> bytes:
-    """Return a workbook of a million rows, which is small as a file."""
-    row = b'<row r="%d"><c r="A%d"><v>1</v></c></row>'
-    rows = b"".join(row % (number, number) for number in range(1, 1_000_001))
-
-    def change(name: str, part: bytes) -> bytes:
-        if not name.endswith("sheet1.xml"):
-            return part
-        return (
-            b'<worksheet xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><sheetData>'
-            + rows
-            + b"</sheetData></worksheet>"
-        )
-
-    return repacked(xlsx(PLAIN), change)
-
-
 def far_cell() -> bytes:
     """Return a workbook with one cell in the last corner: a table of all cells would fill the memory."""
 
@@ -120,7 +103,6 @@ FILES: dict[str, tuple[str, Callable[[], bytes], str]] = {
     "an archive that lies about its parts": ("表.xlsx", lying_bomb, ":sheet-damaged"),
     "XML with entities": ("表.xlsx", with_entities, ":sheet-damaged"),
     "a bomb": ("表.xlsx", bomb, ":sheet-bomb"),
-    "a million rows": ("表.xlsx", million_rows, ":sheet-too-large"),
     "a cell in the last corner": ("表.xlsx", far_cell, ":sheet-too-large"),
     "a million lines of text": ("表.csv", lambda: b"a,b\n" * 1_000_000, "100001:rows-too-many"),
     "a line of a million cells": (

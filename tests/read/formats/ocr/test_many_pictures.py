@@ -6,10 +6,7 @@ import hashlib
 from pathlib import Path
 from random import Random
 
-import pytest
-
 from generator.core.values.receipt import stored_name
-from generator.privacy.scan.scan_folder import scan_path
 from tests.support.cli import cunwu
 from tests.support.ocr.photographs import jpeg, printed
 from tests.support.privacy.generators import mobile
@@ -26,31 +23,6 @@ def written(readings: Path) -> dict[Path, int]:
     return {path: path.stat().st_mtime_ns for path in readings.rglob("*") if path.is_file()}
 
 
-@pytest.mark.soak
-def test_a_scan_that_was_stopped_goes_on_where_it_was_and_keeps_no_number(tmp_path: Path, readings: Path):
-    phones = []
-    for seed in range(3):
-        content, phone = note(seed)
-        (tmp_path / f"{seed}.jpg").write_bytes(content)
-        phones.append(phone)
-
-    def stop(done: int, total: int) -> None:
-        assert total == 3
-        if done == 2:
-            raise KeyboardInterrupt
-
-    with pytest.raises(KeyboardInterrupt):
-        list(scan_path(tmp_path, progress=stop))
-    before = written(readings)
-    leaks = [(leak.file, leak.kind) for leak in scan_path(tmp_path)]
-
-    assert len(before) == 2
-    assert leaks == [(f"{seed}.jpg", "mobile") for seed in range(3)]
-    assert before.items() <= written(readings).items()
-    assert not [path for path in before for phone in phones if phone in path.read_text(encoding="utf-8")]
-
-
-@pytest.mark.soak
 def test_many_pictures_are_read_by_several_processes_and_reported_like_one(tmp_path: Path, readings: Path):
     for seed in range(5):
         (tmp_path / f"{seed}.jpg").write_bytes(note(seed)[0])

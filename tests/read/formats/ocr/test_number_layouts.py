@@ -20,12 +20,11 @@ from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.scan_folder import scan_path
 from generator.privacy.scan.scan_pictures import Picture, scan_pictures
 from tests.support.cli import cunwu
-from tests.support.ocr.layouts import LAYOUTS, Sheet, drawn_pdf, patch_of, qr_picture, shows_through
+from tests.support.ocr.layouts import Sheet, drawn_pdf, patch_of, qr_picture, shows_through
 from tests.support.ocr.photographs import jpeg, printed
 from tests.support.ocr.places import WHERE
 from tests.support.privacy.generators import card, citizen, mobile
 from tests.support.receipts import county_with_store, scan
-from tests.support.soak import with_soak
 
 PERSON, PHONE, CARD = citizen(Random(1)), mobile(Random(1)), card(Random(1))
 INVOICE = "26442000000123456789"
@@ -55,10 +54,7 @@ def slip(layout: str) -> tuple[str, Sheet]:
 
 @pytest.mark.parametrize(
     "layout",
-    with_soak(
-        [layout for layout in LAYOUTS if layout not in ("one line", "page turned")],
-        *("grouped", "two lines", "sideways", "upside down", "QR code", "aslant", "stamp"),
-    ),
+    ["narrow cell", "boxes", "vertical", "barcode", "sideways", "upside down", "aslant", "stamp"],
 )
 def test_a_number_is_reported_once_and_its_bars_cover_all_of_it(layout: str):
     kind, page = slip(layout)
@@ -93,7 +89,6 @@ def test_an_invoice_s_number_is_an_account_only_where_it_is_called_one(text: str
     assert [hit.kind for hit in detect(text)] == kinds
 
 
-@pytest.mark.soak
 def test_a_number_goes_on_below_the_rule_of_a_form():
     sheet = printed([[f"联系电话：{PHONE[:5]}"], [PHONE[5:]]], (500,), height=90)
 

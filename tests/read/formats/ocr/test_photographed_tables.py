@@ -51,7 +51,6 @@ def asked(report: ImportReport) -> list[tuple[str, str]]:
     return [(finding.code, finding.message) for finding in findings if finding.code.startswith("picture-")]
 
 
-@pytest.mark.soak
 def test_a_printed_ledger_is_imported_as_it_was_photographed(root: Path, tmp_path: Path):
     rows = ledger_rows(Random(3), 9)
     photo = tmp_path / "照片.jpg"
@@ -94,12 +93,10 @@ def without_balances() -> bytes:
     return jpeg(printed([HEADING[:6], *rows], WIDTHS[:6], titles=("青石村2026年10月财务收支公开表",)))
 
 
-@pytest.mark.soak
 def test_figures_that_nothing_proves_are_asked_about(root: Path):
     assert "picture-unproved" in dict(asked(imported(root, without_balances())))
 
 
-@pytest.mark.soak
 def test_a_day_that_cannot_be_seen_is_asked_about_and_not_taken_from_above(root: Path):
     page = ledger_page(ledger_rows(Random(5), 4))
     day = (84, 246, 236, 282)
@@ -108,10 +105,9 @@ def test_a_day_that_cannot_be_seen_is_asked_about_and_not_taken_from_above(root:
     assert "picture-faint" in dict(asked(imported(root, jpeg(page))))
 
 
-@pytest.mark.soak
 def test_several_photographs_make_one_table(root: Path):
-    rows = ledger_rows(Random(8), 6)
-    pages = [jpeg(ledger_page(part)) for part in (rows[:3], rows[3:])]
+    rows = ledger_rows(Random(8), 3)
+    pages = [jpeg(ledger_page(part)) for part in (rows[:2], rows[2:])]
 
     report = imported(root, *pages)
 

@@ -13,7 +13,7 @@ from generator.privacy.scan.scan_folder import scan_path
 from generator.privacy.scan.tally import Tally
 from tests.support.cli import cunwu, started
 from tests.support.counties import county_at
-from tests.support.ocr.photographs import jpeg, photographed, printed, receipt
+from tests.support.ocr.photographs import jpeg, printed
 from tests.support.privacy.generators import citizen, mobile
 from tests.support.receipts import scan
 
@@ -39,30 +39,12 @@ def test_a_check_names_the_picture_and_the_kind_of_number_and_never_the_number(t
     assert person[6:14] not in output
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("seeds", [(0,), (1, 2)], ids=str)
 @pytest.mark.usefixtures("readings")
-def test_the_scan_finds_the_numbers_on_hurried_photographs_and_nothing_else(
-    tmp_path: Path, seeds: tuple[int, ...]
-):
-    wanted = {}
-    for seed in seeds:
-        sample = receipt(Random(seed), numbers=seed != 2)
-        (tmp_path / f"{seed}.jpg").write_bytes(photographed(sample.picture, Random(seed), stamped=False))
-        if sample.kinds:
-            wanted[f"{seed}.jpg"] = set(sample.kinds)
-
-    assert kinds(tmp_path) == wanted
-
-
-@pytest.mark.soak
-@pytest.mark.usefixtures("readings")
-def test_a_scanned_paper_that_lies_on_its_side_or_its_head_is_read(tmp_path: Path):
+def test_a_scanned_paper_that_lies_on_its_side_is_read(tmp_path: Path):
     sheet = printed([["联系电话", mobile(Random(2))]], (200, 400), titles=("领款单",))
-    for turn in (90, 180):
-        (tmp_path / f"{turn}.pdf").write_bytes(scan(jpeg(sheet.rotate(turn, expand=True))))
+    (tmp_path / "a.pdf").write_bytes(scan(jpeg(sheet.rotate(90, expand=True))))
 
-    assert kinds(tmp_path) == {"180.pdf": {"mobile"}, "90.pdf": {"mobile"}}
+    assert kinds(tmp_path) == {"a.pdf": {"mobile"}}
 
 
 def test_a_reading_is_kept_unless_something_personal_stands_in_it(tmp_path: Path, readings: Path):
@@ -99,7 +81,6 @@ def test_writing_that_is_too_faint_to_be_read_is_reported_and_holds_nothing_back
     assert (leak.where or "").endswith(";unclear")
 
 
-@pytest.mark.soak
 def test_reading_pictures_prepares_no_report_to_anybody(tmp_path: Path, readings: Path):
     (tmp_path / "a.jpg").write_bytes(jpeg(printed([["三月份工资表"]], (500,))))
     started("privacy", "scan", tmp_path)

@@ -17,7 +17,6 @@ from tests.support.counties import sample_config
 from tests.support.importer.outcomes import put
 from tests.support.readers.committing import LEDGER
 from tests.support.readers.varied_ledgers import varied_ledger
-from tests.support.soak import with_soak
 
 
 @pytest.fixture
@@ -66,8 +65,8 @@ def imported_result(text: str) -> object:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("count", with_soak((400, 5_000), 5_000))
-def test_a_committed_ledger_is_read_as_by_the_full_search(reader, proofs, count):
+def test_a_committed_ledger_is_read_as_by_the_full_search(reader, proofs):
+    count = 400
     for seed in range(count):
         text = varied_ledger(seed)
         with full_search():
@@ -78,8 +77,8 @@ def test_a_committed_ledger_is_read_as_by_the_full_search(reader, proofs, count)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("count", with_soak((30, 500), 500))
-def test_an_imported_ledger_is_read_as_by_the_full_search(proofs, count):
+def test_an_imported_ledger_is_read_as_by_the_full_search(proofs):
+    count = 30
     for seed in range(count):
         text = varied_ledger(seed)
         with full_search():
