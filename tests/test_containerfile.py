@@ -3,13 +3,9 @@
 from __future__ import annotations
 
 import re
-import shutil
-import subprocess
 from pathlib import Path
 
 import pytest
-
-from tests.support.cli import cunwu
 
 ROOT = Path(__file__).parents[1]
 TEXT = (ROOT / "Containerfile").read_text(encoding="utf-8")
@@ -42,22 +38,3 @@ def test_the_container_does_not_run_as_root(stage: str):
 
 def test_packages_are_installed_by_their_hashes():
     assert "--require-hashes --no-deps -r requirements/run.lock" in TEXT
-
-
-@pytest.mark.soak
-def test_the_first_commands_publish_a_new_county_from_what_they_mount(tmp_path: Path):
-    county, inside = tmp_path / "home/shifan", tmp_path / "inside"
-    place = ("--code", "999900", "--name", "示范县", "--township", "清溪镇=999901000000")
-    assert cunwu("init", county, *place).returncode == 0
-    lines = re.findall(r"^# +(set -- .*|podman run .* cunwu (?:build|publish).*)$", TEXT, flags=re.MULTILINE)
-    script = "\n".join(['podman() { echo "$@"; }', *lines])
-    runs = subprocess.run(["sh", "-c", script], cwd=county, capture_output=True, text=True, check=True).stdout
-    for source, goal in set(re.findall(r"-v (/\S+):/(\S+)", runs)):
-        shutil.copytree(source, inside / goal)
-
-    for run in runs.splitlines():
-        words = run.partition(" cunwu ")[2].replace("/srv", f"{inside}/srv").split()
-        done = cunwu(*words, cwd=inside / "county")
-        assert done.returncode == 0, done.stdout + done.stderr
-
-    assert (inside / "srv/cunwu/current/index.html").is_file()

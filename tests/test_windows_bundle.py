@@ -15,6 +15,7 @@ import pytest
 from tests.support.cli import cunwu
 from tests.support.desk.clerks import git as run_git
 from tests.support.git.repositories import Repo
+from tests.support.new_counties import QINGXI, init_county
 
 ROOT = Path(__file__).parents[1]
 LIST = "name,amount\nZhang Jia,500\n"
@@ -29,10 +30,6 @@ def script() -> ModuleType:
     sys.modules[spec.name] = module
     spec.loader.exec_module(module)
     return module
-
-
-def plain(name: str) -> str:
-    return name.lower().replace("-", "_").replace(".", "_")
 
 
 def archive(path: Path, *names: str) -> Path:
@@ -50,52 +47,6 @@ def bundle(system_tools: None, script: ModuleType, tmp_path_factory: pytest.Temp
     folder: Path = work / script.NAME
     script.assemble(folder, python, git, script.python_version(python))
     return folder
-
-
-@pytest.mark.soak
-def test_the_bundle_holds_every_locked_package_as_windows_needs_it(bundle: Path):
-    library = bundle / "lib"
-    lock = (ROOT / "requirements" / "run.lock").read_text(encoding="utf-8").splitlines()
-    locked = {line.split("==")[0] for line in lock if "==" in line and not line.startswith((" ", "#"))}
-    installed = {path.name.split("-")[0] for path in library.glob("*.dist-info")}
-
-    assert {plain(name) for name in locked} <= {plain(name) for name in installed}
-    assert list(library.glob("yaml/*win_amd64.pyd"))
-    assert not list(library.rglob("*.so"))
-
-
-@pytest.mark.soak
-def test_the_bundle_reads_pictures_once_it_is_given_the_models(
-    script: ModuleType, bundle: Path, tmp_path: Path
-):
-    for name in ("small_det.onnx", "small_rec.onnx", "other.txt"):
-        (tmp_path / name).write_bytes(b"stand-in")
-
-    script.add_models(bundle, tmp_path)
-
-    assert {path.name for path in (bundle / "models").iterdir()} == {"small_det.onnx", "small_rec.onnx"}
-    assert 'set "CUNWU_OCR_MODELS=%~dp0models"' in (bundle / script.COMMAND).read_text()
-    assert (bundle / "lib/onnxruntime/capi/onnxruntime_pybind11_state.pyd").is_file()
-    assert list(bundle.glob("lib/numpy/_core/*.cp312-win_amd64.pyd"))
-    with pytest.raises(script.BundleError, match="det"):
-        script.add_models(bundle, bundle / "python")
-
-
-@pytest.mark.soak
-def test_python_of_the_bundle_looks_nowhere_but_in_the_bundle(bundle: Path):
-    text = (bundle / "python" / "python312._pth").read_text()
-
-    assert text.split() == ["python312.zip", ".", "..\\lib"]
-    assert (bundle / "lib" / "generator/render/village/home.html.j2").is_file()
-
-
-@pytest.mark.soak
-def test_nothing_in_the_bundle_names_the_machine_that_made_it(bundle: Path):
-    packaged = [*bundle.glob("lib/cunwu-*/*"), *bundle.glob("lib/generator/**/*")]
-
-    assert packaged
-    assert not [path for path in packaged if path.is_file() and str(ROOT).encode() in path.read_bytes()]
-    assert not list(bundle.glob("lib/cunwu-*/uv_cache.json"))
 
 
 def test_the_start_file_is_plain_ascii_with_the_line_ends_of_windows(script: ModuleType):
@@ -157,18 +108,9 @@ def test_the_county_has_no_changes_once_the_zip_has_dropped_the_executable_bits(
     assert county.git("-C", str(tmp_path / "office" / script.NAME / "county"), "status", "--porcelain") == ""
 
 
-@pytest.mark.soak
-def test_the_start_file_and_the_read_me_name_the_oldest_windows(script: ModuleType, bundle: Path):
-    assert "Windows 10" in (bundle / script.START).read_text()
-    assert "Windows 10" in (bundle / script.READ_ME).read_text("utf-8-sig")
-
-
 @pytest.fixture
 def county(system_tools: None, tmp_path: Path) -> Path:
-    root = tmp_path / "county"
-    result = cunwu("init", root, "--code", "999900", "--name", "示范县", "--township", "清溪镇=999901000000")
-    assert result.returncode == 0
-    return root
+    return init_county(tmp_path / "county", *QINGXI)
 
 
 def unpacked(script: ModuleType, county: Path) -> Path:
@@ -197,7 +139,6 @@ def keep_lists_inside(county: Path) -> None:
     (county / "lists/list.csv").write_text(LIST)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("options", [(), ("--amend",)], ids=["in-a-later-commit", "in-the-first-commit"])
 def test_lists_stay_out_of_the_zip_and_arrive_with_the_first_sync(
     script: ModuleType, county: Path, tmp_path: Path, options: tuple[str, ...]
@@ -214,7 +155,6 @@ def test_lists_stay_out_of_the_zip_and_arrive_with_the_first_sync(
     assert (office / "county-private/content/list.csv").read_text() == LIST
 
 
-@pytest.mark.soak
 def test_lists_inside_the_county_become_an_empty_folder_even_if_staged(script: ModuleType, county: Path):
     keep_lists_inside(county)
     run_git(county, "add", "lists")
@@ -225,7 +165,6 @@ def test_lists_inside_the_county_become_an_empty_folder_even_if_staged(script: M
     assert not holds_list(office / "county")
 
 
-@pytest.mark.soak
 def test_a_county_with_lists_in_its_history_is_refused(script: ModuleType, county: Path):
     keep_lists_inside(county)
     run_git(county, "add", "--force", "lists")

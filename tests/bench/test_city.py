@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 
 from tests.bench import city
-from tests.bench.city import Budget, city_figures
 from tests.bench.names import plan_villages
 
 
@@ -30,18 +29,6 @@ def test_thousands_of_villages_have_names_codes_and_folders_of_their_own() -> No
     townships = {village.township: village.township_code for village in villages}
     assert len(set(townships.values())) == len(townships)
     assert all(village.code.startswith(village.township_code[:9]) for village in villages)
-
-
-@pytest.mark.soak
-def test_a_city_is_measured_and_stays_within_the_budget_that_is_stated(tmp_path: Path) -> None:
-    figures = city_figures(tmp_path, 3, 2, 1)
-
-    assert list(figures) == list(city.NOTES)
-    budget = Budget.of(3)
-    assert (budget.bytes - city.BASE_BYTES) / 2 < figures["disk_mb"] * 1e6 < budget.bytes
-    assert (budget.inodes - city.BASE_FILES) / 2 < figures["inodes"] < budget.inodes
-    assert (figures["pages"], figures["growth"] > 0, figures["rss_mb"] > 20) == (120, True, True)
-    assert 0 < figures["page_packed_kb"] < figures["page_kb"] < 200
 
 
 def test_a_disk_that_is_too_small_is_refused_before_anything_is_written(

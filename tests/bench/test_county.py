@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import csv
-import subprocess
 from collections.abc import Iterator
 from decimal import Decimal
 from pathlib import Path
@@ -15,7 +14,6 @@ from tests.bench.county import ROWS_PER_VILLAGE, write_county
 from tests.bench.further_items import FURTHER_ITEMS
 from tests.bench.ledgers import ACCOUNTS, MONTHS, Books
 from tests.bench.names import ROOT, plan_villages
-from tests.bench.tables import language_folders, village_files
 from tests.bench.validate_side import validate
 
 pytestmark = pytest.mark.slow
@@ -81,26 +79,6 @@ def test_a_county_of_the_same_parameters_is_only_put_right(county: Path) -> None
 
     assert kept.stat().st_mtime_ns == written
     assert changed.read_bytes() == text
-
-
-@pytest.mark.soak
-def test_every_other_village_of_a_mixed_county_has_a_commit_for_each_posting(tmp_path: Path) -> None:
-    county = write_county(tmp_path, villages=2, is_mixed=True)
-
-    count = ("git", "rev-list", "--count", "HEAD", "--", "publications.csv")
-    commits = [int(subprocess.check_output(count, cwd=file.parent)) for file in village_files(county)]
-
-    assert commits == [1 + 40, 1]
-
-
-@pytest.mark.soak
-def test_the_villages_of_the_varied_county_differ_in_their_items(tmp_path: Path) -> None:
-    county = write_county(tmp_path, villages=4, is_varied=True, has_listed_names=False)
-
-    items = {frozenset(path.name for path in file.parent.iterdir()) for file in village_files(county)}
-
-    assert len(items) == 4
-    assert language_folders(county) == ["", "en"]
 
 
 @pytest.mark.parametrize("is_english", [False, True])

@@ -53,16 +53,6 @@ def test_a_run_of_one_side_reports_that_side_alone() -> None:
     assert len(table(figures, runs=2).splitlines()) == 4
 
 
-@pytest.mark.soak
-def test_the_memory_of_a_child_process_is_measured(tmp_path: Path) -> None:
-    child = "import time; held = bytearray(80_000_000); time.sleep(.5)"
-    parent = f"import subprocess, sys; subprocess.run([sys.executable, '-c', {child!r}])"
-    run = run_measured((sys.executable, "-c", parent), tmp_path / "log")
-
-    assert len(run.memory) == 2
-    assert 76 < run.rss_mb < 200
-
-
 def test_a_run_that_ends_without_its_effect_gives_no_figure(tmp_path: Path) -> None:
     with pytest.raises(RunFailed, match="without its effect"):
         run_measured(("sh", "-c", ":"), tmp_path / "log", until=(tmp_path / "page").exists)

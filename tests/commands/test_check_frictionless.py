@@ -46,7 +46,6 @@ def checked(root: Path, *options: str) -> tuple[int, list[tuple[object, ...]]]:
     ]
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("edits", [(CEILING, COMPUTED), (COMPUTED, CEILING)], ids=["table", "schema"])
 def test_a_table_is_validated_when_it_or_its_schema_changes(tmp_path: Path, edits):
     assert checked(county_after(tmp_path, *edits), *PROPOSED) == (1, TOO_HIGH)

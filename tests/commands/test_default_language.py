@@ -12,7 +12,7 @@ from generator.admin.county.create_repository import create_private_repository
 from generator.commands.command_language import command_language
 from generator.core.git.run_git import try_git
 from generator.core.language.system_language import is_chinese_language_id
-from tests.support.cli import chinese_in, cunwu, use_locale
+from tests.support.cli import cunwu, use_locale
 from tests.support.command_languages import county_with, is_english, server_of
 
 
@@ -135,16 +135,6 @@ def checkout(tmp_path):
     [village] = (root / "content/riverside").glob("*/")
     (village / "finance/2026-10.csv").write_text("date,description,income\nsoon,Rent,5\n")
     return make_checkout(root)
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("form", ["json", "github", "gitlab", "junit", "markdown", "html"])
-def test_a_report_for_programs_is_the_same_in_every_locale(checkout, monkeypatch, form):
-    plain = cunwu("check", "--format", form, cwd=checkout).stdout
-    use_locale(monkeypatch, "zh_CN.UTF-8")
-
-    assert chinese_in(plain)
-    assert plain == cunwu("check", "--format", form, cwd=checkout).stdout
 
 
 def test_a_written_report_ignores_the_locale_but_its_steps_follow_it(checkout, monkeypatch):

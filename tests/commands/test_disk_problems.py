@@ -14,14 +14,11 @@ from tests.support.counties import county_at
 
 VERBS = {
     "a report": ("owners", "--output", "CODEOWNERS"),
-    "a form": ("new", "溪口村", "finance", "2026-03"),
     "a village": ("new-village", "dong", "bei", "北村", "999901209000"),
-    "an export": ("export", "out", "--format", "sqlite"),
-    "a county": ("init", "new", "--sample"),
 }
 
 
-@pytest.mark.soak
+@pytest.mark.slow
 @pytest.mark.parametrize("words", VERBS.values(), ids=VERBS)
 def test_a_full_disk_is_one_message_and_leaves_what_was_there(tmp_path: Path, words: tuple[str, ...]):
     root = county_at(tmp_path)

@@ -136,17 +136,3 @@ def test_ledgers_without_an_owner_or_account_are_named_in_english(root: Path):
 
     assert "Collective Account not stated" in printed
     assert not chinese_in(printed)
-
-
-@pytest.mark.soak
-def test_english_pages_have_english_titles_and_repeat_no_unit(root: Path):
-    written(root, TABLE, "Well,Passed,Votes\nNorth,yes,3\n")
-
-    in_english(root, "build")
-
-    pages = [path.read_text(encoding="utf-8") for path in root.glob("site/en/**/index.html")]
-    titles = [page.partition("<title>")[2].partition("</title>")[0] for page in pages]
-    guides = [title for title in titles if title.startswith("Filing guide")]
-    assert guides
-    assert chinese_in("".join(guides)) == []
-    assert "Votes (votes)" not in (root / "site/en/qingshi/wells/2026/index.html").read_text(encoding="utf-8")

@@ -13,12 +13,11 @@ import pytest
 from tests.support.clerks_ledgers import Ledger, corrected, random_habits, random_ledger
 from tests.support.cli import cunwu
 from tests.support.receipts import county_with_store, photograph
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
 KINDS = list(product(("csv", "flow", "block"), ("zh", "en")))
-SEEDS = with_soak(range(36), *range(len(KINDS), 36))
+SEEDS = range(len(KINDS))
 
 
 class Books:

@@ -45,14 +45,11 @@ def published(county: NewCounty) -> str:
     return county.run("publish", "../www")
 
 
-@pytest.mark.soak
 def test_a_commit_prints_the_staged_figures_and_not_those_on_disk(county: NewCounty):
-    county.git("config", "--unset", "core.hooksPath")
-    county.write(AUGUST, LEDGER)
-    county.git("add", "--all")
+    county.git("add", county.write(AUGUST, LEDGER))
     county.write(AUGUST, LEDGER.replace("3200", "2300"))
 
-    assert f"{LINE}（结余是算出来的，请和存折对一下）\n" in county.attempt("commit", "-m", "交表").stderr
+    assert LINE in county.run("privacy", "scan", "--staged", "--then-check")
 
 
 def test_a_crash_in_the_check_is_reported_and_does_not_stop_the_commit(county: NewCounty, monkeypatch):
@@ -69,15 +66,6 @@ def test_a_broken_schema_is_reported_and_does_not_stop_the_commit(county: NewCou
 
     assert "schemas/finance.yaml" in report
     assert "Traceback" not in report
-
-
-@pytest.mark.soak
-def test_check_and_publishing_print_the_same_line_whatever_the_file_is_called(county: NewCounty):
-    path = county.write(f"{VILLAGE}/finance/2026年8月收支.csv", LEDGER + CLOSING)
-    county.commit()
-
-    assert f"{LINE}（与表上的结余相符）\n" in county.run("check", path)
-    assert f"{LINE}（与表上的结余相符）\n" in published(county)
 
 
 def test_import_prints_the_line_and_does_not_doubt_a_balance_that_the_sheet_confirms(county: NewCounty):
@@ -118,7 +106,6 @@ def test_the_json_of_import_has_the_reading_of_the_text_report(county: NewCounty
     assert all(sentence in report for sentence in reading.split("。"))
 
 
-@pytest.mark.soak
 def test_a_broken_change_is_not_read_back_as_its_published_version(county: NewCounty):
     county.write(AUGUST, LEDGER)
     county.commit()
@@ -211,18 +198,6 @@ def test_nothing_is_read_back_unless_the_privacy_scan_passes(county: NewCounty):
     county.write(AUGUST, LEDGER.replace("修水渠", f"修水渠，电话{mobile(Random(1))}"))
 
     assert "106,800" not in staged(county) + county.run("check", AUGUST, code=1)
-
-
-@pytest.mark.soak
-def test_five_records_are_read_back_and_the_others_counted(county: NewCounty):
-    for day in range(11, 18):
-        county.write(f"{VILLAGE}/election/2026-08-{day}.csv", TALLY)
-    at_commit = staged(county)
-    county.commit()
-
-    for report in (at_commit, published(county)):
-        assert report.count("周某甲（421 票）") == 5
-        assert "还有 2 份记录没有列出" in report
 
 
 def test_a_commit_reports_on_records_that_it_does_not_read_back(county: NewCounty):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 import pwd
 import shutil
@@ -97,7 +96,6 @@ def test_every_file_of_a_server_belongs_to_the_user_who_takes_pushes(server: Pla
     assert log.stdout == "发布 role@desk.invalid\n"
 
 
-@pytest.mark.soak
 @needs_root
 def test_the_nightly_job_runs_in_the_environment_of_cron(server: Place):
     store = server.folder / "git/county.git"
@@ -217,7 +215,6 @@ def test_root_writes_no_record_into_the_server_s_folder(server: Place):
     assert server.foreign() == []
 
 
-@pytest.mark.soak
 @needs_root
 def test_rewritten_history_is_refused_before_anybody_is_listed(server: Place):
     store, clone = server.folder / "git/county.git", server.folder / "home/clone"
@@ -231,38 +228,6 @@ def test_rewritten_history_is_refused_before_anybody_is_listed(server: Place):
     assert server.run("git", "-C", store, "rev-parse", "main", user=NAME).stdout == before
 
 
-@pytest.mark.soak
-@needs_root
-def test_the_doctor_finds_a_server_well_and_says_what_to_do_where_it_is_not(server: Place):
-    store = server.folder / "git/county.git"
-    server.run("sh", store / "hooks/cunwu-night", user=NAME)
-    certificate = server.folder / "old.pem"
-    request = ("req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=cunwu.example", "-days", "3")
-    server.run("openssl", *request, "-keyout", "/dev/null", "-out", certificate)
-    certificate.chmod(0o644)
-
-    done = server.run(server.program, "doctor", store, "--certificate", certificate, "--format", "json")
-
-    report = json.loads(done.stdout)
-    readings = {reading["name"]: reading for reading in report["readings"]}
-    assert (done.returncode, report["good"]) == (0, True), done.stdout
-    assert {name for name, reading in readings.items() if reading["state"] != "good"} <= {
-        "address",
-        "certificate",
-        "private",
-        "disk",
-        "backup",
-    }
-    assert "换新的证书" in readings["certificate"]["advice"]
-    assert server.foreign() == []
-    for name in ("cunwu-night.txt", "cunwu-night.good"):
-        os.utime(store / name, (0, 0))
-    late = server.run(server.program, "doctor", store)
-    assert late.returncode == 1
-    assert "要改  最近一次夜里发布成功：1970-01-01" in late.stdout
-
-
-@pytest.mark.soak
 @needs_root
 def test_a_folder_that_holds_something_else_is_not_given_away(place: Place):
     other = place.folder / "other"

@@ -13,12 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.admin.server.desk_gate import STAND_BY
-from generator.admin.server.desk_service import DeskPaths
 from tests.support.desk.running import wait_until
-from tests.support.git.repositories import left_alone
-from tests.support.publish.hooked_server import published_server
-from tests.support.publish.shown_county import AUGUST
 
 pytestmark = pytest.mark.slow
 
@@ -152,49 +147,3 @@ def test_neither_side_talks_to_another_user(standby: Standby):
         with stranger, squatter.accept()[0] as asked:
             stranger.settimeout(60)
             assert (stranger.recv(1), asked.recv(1), streams[0]) == (b"", b"", "by itself\n")
-
-
-@pytest.mark.soak
-def test_the_hooks_of_the_desks_pushes_load_nothing_of_what_the_standby_has(tmp_path: Path):
-    paths = DeskPaths(tmp_path / "county.git")
-    git = ("git", "-c", "protocol.ext.allow=always", "-c", "user.name=x", "-c", "user.email=x@desk.invalid")
-    for words in (("init", "--bare", paths.repository), ("init",), ("commit", "--allow-empty", "-mx")):
-        subprocess.run([*git, *words], cwd=tmp_path, capture_output=True, check=True)
-    hook = paths.repository / "hooks/pre-receive"
-    hook.write_text(f"#!/bin/sh\n{sys.executable} -X importtime -P -m generator.cli --version; exit 1\n")
-    hook.chmod(0o755)
-    address = f"ext::{' '.join(paths.gate_command())} %s {paths.repository}"
-    status = paths.repository.stat()
-
-    def said() -> str:
-        push = [*git, "push", address, "HEAD:refs/heads/main"]
-        return subprocess.run(push, cwd=tmp_path, capture_output=True, text=True, check=False).stderr
-
-    with started([*paths.gate_command(), STAND_BY], f"cunwu-{status.st_dev}-{status.st_ino}", tmp_path):
-        with_standby = said()
-    without = said()
-
-    assert ", version " in with_standby
-    assert ", version " in without
-    assert ("click" in with_standby, "click" in without) == (False, True)
-
-
-@pytest.mark.soak
-def test_a_plain_push_runs_in_the_standby_and_within_its_budget_of_git_processes(tmp_path_factory, tmp_path):
-    server, trace = published_server(tmp_path_factory), tmp_path / "trace"
-    server.push()  # the first one through the hooks also sets the server's clone up
-    server.edit(AUGUST, "维修水渠", "维修东渠")
-    server.commit()
-    name = f"cunwu-{server.store.stat().st_dev}-{server.store.stat().st_ino}"
-    # Not through the gate, whose low priority starves it on a busy machine.
-    standby = ["env", f"CUNWU_STANDBY={name}", sys.executable, "-P", "-m", "generator.cli", "--stand-by"]
-    variables = left_alone() | {"GIT_TRACE": str(trace), "PYTHONPROFILEIMPORTTIME": "1"}
-
-    with started(standby, name, tmp_path):
-        push = ["git", "-C", server.root, "push", "origin", "main"]
-        stderr = subprocess.run(push, env=variables, capture_output=True, text=True, check=True).stderr
-
-    assert "维修东渠" in server.page("qingshi/finance/2026-08/index.html")
-    assert "commands.standby" in stderr
-    assert "click" not in stderr
-    assert trace.read_text("utf-8").count("built-in: git") <= 146

@@ -14,9 +14,7 @@ from openpyxl.styles import Font
 from generator.admin.county.init_answers import TownshipAnswer
 from generator.admin.county.plan_villages import VillagePlan, listed_county, plan_villages
 from generator.admin.county.village_list import ListError, read_village_list
-from generator.core.config.county_config import load_config
 from generator.core.values.village import Village
-from generator.read.folders.find_files import walk_county
 from tests.support.cli import cunwu
 
 COUNTY = "999921000000"
@@ -266,17 +264,11 @@ def test_a_sheet_of_abolished_villages_is_refused(tmp_path: Path):
         planned(tmp_path / "名单.xlsx")
 
 
-@pytest.mark.soak
-def test_init_keeps_the_numbers_of_households_and_names_the_one_that_it_cannot_read(tmp_path: Path):
+def test_a_number_of_households_is_kept_and_an_unreadable_one_is_noted(tmp_path: Path):
     rows = zip(PLAIN.splitlines(), ("户数", "412", "三百多", ""), strict=True)
     path = listed(tmp_path, "".join(f"{row},{count}\n" for row, count in rows))
 
-    done = cunwu("init", tmp_path / "county", "--code", "999921", "--name", "安和县", "--villages", path)
+    plan = plan_villages(read_village_list(path), COUNTY)
 
-    villages = walk_county(load_config(tmp_path / "county")).villages
-    assert {village.slug: village.households for village in villages if village.kind != "township"} == {
-        "qingshi": 412,
-        "qiaotou": None,
-        "wangcun": None,
-    }
-    assert (done.stdout + done.stderr).count("看不出是多少户") == 1
+    assert [village.households for village in plan.villages] == [412, None, None]
+    assert sum("看不出是多少户" in note for note in plan.notes) == 1

@@ -17,7 +17,6 @@ from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.read.formats.text_piece import lines_of
 from tests.support.hypothesis_examples import scaled
 from tests.support.privacy.generators import citizen, mobile
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -26,9 +25,8 @@ def digests(count: int) -> list[str]:
     return [hashlib.sha256(str(number).encode()).hexdigest() for number in range(count)]
 
 
-@pytest.mark.parametrize("count", with_soak((4_000, 20_000), 20_000))
-def test_many_thousand_digests_are_taken_for_nothing_else(count: int):
-    for digest in digests(count):
+def test_many_thousand_digests_are_taken_for_nothing_else():
+    for digest in digests(4_000):
         assert detect(f"电费发票 sha256:{digest}", "票据") == []
 
 

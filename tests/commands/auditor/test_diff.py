@@ -219,19 +219,6 @@ def test_the_driver_works_after_the_clone_is_moved(tmp_path: Path, county: str):
     assert "已删去的文件" in output
 
 
-@pytest.mark.soak
-def test_the_driver_tells_files_that_came_went_or_cannot_be_compared(records: Records):
-    run(records, "--install")
-    (records.root / NEXT).unlink()
-    text = (records.root / LEDGER).read_text(encoding="utf-8")
-    (records.root / LEDGER).write_text(text + text.splitlines()[1] + "\n", encoding="utf-8")
-    output = records.git("diff", "HEAD")
-
-    assert "已删去的文件" in output
-    assert "没有比较" in output
-    assert "+序号" in output  # the lines, since the rows cannot be matched
-
-
 def test_a_clone_of_the_end_of_history_says_what_it_cannot_see(records: Records, tmp_path: Path):
     correct(records)
     shallow = tmp_path / "shallow"

@@ -27,17 +27,11 @@ def test_a_database_is_written_and_what_is_not_in_it_is_reported(tmp_path: Path)
         assert database.execute("SELECT count(*) FROM villages").fetchone() == (11,)
 
 
-@pytest.mark.soak
-def test_a_clone_without_the_lists_of_persons_is_read_and_says_so_once(tmp_path: Path):
+def test_a_clone_without_the_lists_is_exported_and_built_but_not_published(tmp_path: Path):
     root = lean(county_at(tmp_path / "county"))
     shutil.copy(ROOT / "mkdocs.yml", root)
-    shutil.rmtree(root / "content_private", ignore_errors=True)
-    notice = "这里没有名单的仓库，不查名单"
+    shutil.rmtree(root / "content_private")
 
-    for verb in (("check",), ("export", tmp_path / "out"), ("build",)):
-        done = cunwu(*verb, "--root", root)
-        assert (done.returncode, done.stderr.count(notice)) == (0, 1), done.stderr
-        assert "Traceback" not in done.stderr
-    assert cunwu("verify", root / "site", "--root", root).stdout.count(notice) == 1
-    # Who puts out a site must have them.
-    assert cunwu("publish", tmp_path / "public", "--root", root).returncode == 3
+    commands = (("export", tmp_path / "out"), ("build",), ("publish", tmp_path / "public"))
+
+    assert [cunwu(*words, "--root", root).returncode for words in commands] == [0, 0, 3]

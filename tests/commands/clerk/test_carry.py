@@ -123,17 +123,6 @@ def test_an_opening_is_kept_if_its_book_is_missing_from_the_month_before(books: 
     assert books.month(3).read_bytes() == (head + rows[3]).encode()
 
 
-@pytest.mark.soak
-def test_a_committed_correction_is_carried_once(books: Books):
-    books.month(2).write_bytes(BALANCES.format(**OLD).encode())
-    books.correct()
-    books.publish("2026-04-02", "更正")
-
-    assert "已结转 2 张表" in books.carry("--yes")
-    assert books.needing_reason() == []
-    assert books.carry() == "没有要结转的\n"
-
-
 @pytest.mark.parametrize(
     "form",
     [

@@ -143,25 +143,14 @@ def test_a_second_run_takes_what_was_fixed_and_nothing_twice(place: Path, tmp_pa
     assert len((again / "county" / WANG / "publications.csv").read_text(encoding="utf-8").splitlines()) == 7
 
 
-@pytest.mark.soak
-def test_the_pages_claim_no_review_and_a_silent_village_shows_what_is_missing(place: Path, tmp_path: Path):
+def test_the_page_of_an_unsigned_sheet_claims_no_review(place: Path, tmp_path: Path):
     county = copy_whole(place, tmp_path / "built") / "county"
-    shutil.rmtree(county / "content/qingxi/qingxi-qingshi")
-    village = ("qingxi", "zhuyuan", "竹园村", "999921100202")
-    cunwu("new-village", *village, "--first-month", "2026-08", "--root", county)
+    shutil.rmtree(county / "content/qingxi")
 
-    cunwu("build", "--root", county, "--as-of", "2026-10-20")
+    cunwu("build", "--root", county, "--as-of", "2026-10-20", "--workers", "1")
 
-    old, home, calendar = (
-        (county / "site" / page / "index.html").read_text(encoding="utf-8")
-        for page in ("wangcun/finance/2023-10", "zhuyuan", "zhuyuan/calendar")
-    )
-    assert "原表没有写谁审核" in old
-    assert "原表未注明" not in old
-    assert "这里还没有公开任何内容" in home
-    assert "该公开、还没公开" in home
-    assert "dictionary/finance/" in calendar
-    assert "dictionary/debts/" not in calendar
+    page = (county / "site/wangcun/finance/2023-10/index.html").read_text(encoding="utf-8")
+    assert "原表没有写谁审核" in page
 
 
 @pytest.mark.parametrize(

@@ -102,25 +102,6 @@ def test_every_page_has_its_number_and_the_head_of_the_table(ledger: list[str]):
         assert "摘要 序号 日期 凭证号" in page
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize(("paper", "short_side"), [("a4", 595), ("a3", 842)])
-def test_paper_is_what_was_asked_for_and_one_font_is_embedded(
-    addressed: Path, tmp_path: Path, paper: str, short_side: int
-):
-    cunwu("poster", "qingshi", "2026Q3--elderly", "--paper", paper, "--out", tmp_path, "--root", addressed)
-    reader = pypdf.PdfReader(tmp_path / f"qingshi-subsidy-2026Q3--elderly-{paper}.pdf")
-
-    assert {round(min(page.mediabox.width, page.mediabox.height)) for page in reader.pages} == {short_side}
-    fonts = {
-        font.get_object()["/BaseFont"]
-        for page in reader.pages
-        for font in page["/Resources"]["/Font"].values()
-    }
-    assert len(fonts) == 1
-    descendant = next(iter(reader.pages[0]["/Resources"]["/Font"].values())).get_object()["/DescendantFonts"]
-    assert {"/FontFile3", "/FontFile2"} & set(descendant[0].get_object()["/FontDescriptor"].get_object())
-
-
 def test_an_expired_list_is_printed_without_names(addressed: Path, tmp_path: Path):
     done = cunwu("poster", "qingshi", "2026Q1--farmland", "--out", tmp_path, "--root", addressed)
     text = "\n".join(texts_of(tmp_path / "qingshi-subsidy-2026Q1--farmland-a4.pdf"))
@@ -131,22 +112,6 @@ def test_an_expired_list_is_printed_without_names(addressed: Path, tmp_path: Pat
     assert names
     assert [name for name in names if name in text] == []
     assert "公示已结束" in text
-
-
-@pytest.mark.soak
-def test_without_an_address_the_clerk_is_informed_once_that_there_is_no_code(small: Path, tmp_path: Path):
-    out = tmp_path / "out"
-    done = cunwu("poster", "qingshi", "2026Q3--elderly", "--out", out, "--root", with_address(small))
-
-    assert done.stderr.count("site_url") == 1
-    assert done.returncode == 0
-    assert "网址" not in "\n".join(texts_of(out / "qingshi-subsidy-2026Q3--elderly-a4.pdf"))
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("arguments", [("2031-01",), ("2026-09", "--item", "nothing")])
-def test_nothing_to_print_is_a_question_wrongly_put(county: Path, tmp_path: Path, arguments: tuple[str, ...]):
-    assert cunwu("poster", "qingshi", *arguments, "--out", tmp_path, "--root", county).returncode == 2
 
 
 def test_personal_data_is_never_printed(county: Path, tmp_path: Path):

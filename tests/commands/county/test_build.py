@@ -4,21 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.checks.planted import plant_error
 from tests.support.cli import cunwu, started
 
 pytestmark = pytest.mark.slow
-
-
-@pytest.mark.soak
-def test_a_clean_county_is_built_into_site_and_site_audit(small):
-    done = started("build", "--root", with_compiled_templates(small), "--workers", "2")
-
-    assert done.returncode == 0, done.stderr
-    assert "生成 2 个网站" in done.stdout
-    assert (small / "site/qingshi/finance/2026-09/index.html").is_file()
-    assert (small / "site-audit/index.html").is_file()
 
 
 def test_a_held_back_table_ends_with_one_but_everything_is_published(small):

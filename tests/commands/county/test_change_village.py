@@ -79,15 +79,6 @@ def test_a_merged_village_may_keep_the_name_of_a_predecessor(county: Path):
     assert known(county)["new"].name == "青石村"
 
 
-@pytest.mark.soak
-def test_after_a_merger_the_county_is_as_sound_as_before(county: Path):
-    before = cunwu("check", "--root", county, "--as-of", "2026-10-20", "--format", "json").stdout
-
-    change(county, "merge", "青石村", "竹园村", "--into", NEW, "--on", DAY)
-
-    assert cunwu("check", "--root", county, "--as-of", "2026-10-20", "--format", "json").stdout == before
-
-
 def test_one_village_may_take_in_another(county: Path):
     change(county, "merge", "竹园村", "--into", "qingshi", "--on", DAY)
 

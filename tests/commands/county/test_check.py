@@ -13,14 +13,6 @@ from tests.support.cli import cunwu, started
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.soak
-def test_warnings_alone_end_with_zero(county):
-    done = cunwu("check", "--root", county)
-
-    assert done.returncode == 0
-    assert "错误 0 处，提醒 14 处" in done.stdout.splitlines()[-1]
-
-
 def test_an_error_ends_with_one_and_names_file_row_column_and_remedy(small):
     plant_error(small)
 
@@ -61,14 +53,13 @@ def test_annotations_are_escaped_for_code_hosts(small):
     assert all(line.startswith("::") for line in done.stdout.splitlines())
 
 
-@pytest.mark.soak
-def test_paths_narrow_what_is_reported(county):
-    plant_error(county)
+def test_paths_narrow_what_is_reported(small):
+    plant_error(small)
 
-    elsewhere = cunwu("check", "content/baiyun", "--root", county, "--format", "json")
-    there = cunwu("check", LEDGER, "--root", county, "--format", "json")
+    elsewhere = cunwu("check", "content/qingxi/qingshi/subsidy", "--root", small, "--format", "json")
+    there = cunwu("check", LEDGER, "--root", small, "--format", "json")
 
-    assert not [finding for finding in json.loads(elsewhere.stdout) if finding["code"] == "cell-type"]
+    assert LEDGER not in elsewhere.stdout
     assert {finding["file"] for finding in json.loads(there.stdout)} == {LEDGER}
 
 

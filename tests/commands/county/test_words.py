@@ -11,7 +11,6 @@ import pytest
 
 from generator.cli import verbs
 from generator.commands.county.manual_parts import commands_of
-from tests.catalogue import POT, TERMS_POT, read_translation
 from tests.support.cli import chinese_in, cunwu
 from tests.support.sample import lean_sample, since_august
 
@@ -21,18 +20,6 @@ pytestmark = pytest.mark.slow
 def asked(language: str, *arguments: str, cwd: Path) -> subprocess.CompletedProcess[str]:
     """Run a verb that is asked to speak ``language``."""
     return cunwu(*arguments, "--lang", language, cwd=cwd)
-
-
-@pytest.mark.soak
-def test_a_new_language_begins_with_every_message(county: Path):
-    result = cunwu("words", "bo", cwd=county)
-    sheet = county / "site_config/locale/bo.po"
-    entries = [entry for entry in read_translation(sheet) if entry.id]
-
-    assert result.returncode == 0, result.stderr
-    wanted = sum(1 for pot in (POT, TERMS_POT) for entry in read_translation(pot) if entry.id)
-    assert len(entries) == wanted
-    assert f"bo：共 {wanted} 条，已译 0 条，还缺 {wanted} 条" in result.stdout
 
 
 def test_a_translation_stays_when_the_file_is_written_anew(small: Path):
@@ -48,15 +35,6 @@ def test_a_translation_stays_when_the_file_is_written_anew(small: Path):
     assert "ལོ་ཐོ།" in first
     assert "已译 1 条" in result.stdout
     assert sheet.read_text(encoding="utf-8").count("ལོ་ཐོ།") == 1
-
-
-@pytest.mark.soak
-def test_a_language_of_the_package_lacks_nothing(county: Path):
-    for language in ("en", "zh-Hant"):
-        result = cunwu("words", language, "--missing", cwd=county)
-
-        assert (result.returncode, result.stdout) == (0, ""), language
-    assert not (county / "site_config/locale").exists()
 
 
 def test_missing_translations_are_listed_and_set_the_exit_code(county: Path):

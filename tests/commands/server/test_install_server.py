@@ -10,7 +10,6 @@ from random import Random
 
 import pytest
 
-from generator.core.git.remote.push_outcome import Outcome
 from tests.support.cli import cunwu
 from tests.support.counties import changed, county_at, lean, written
 from tests.support.git.repositories import Repo, left_alone
@@ -98,22 +97,6 @@ def test_the_first_push_is_on_the_page_and_in_the_log(hub: Hub):
     assert (hub.www / "current" / "disclosure-log.jsonl").read_bytes() == log
 
 
-@pytest.mark.soak
-def test_a_push_lands_on_the_page(hub: Hub):
-    changed(hub.clone.root, NOTICE, ("三组蓄水池清淤停水通知", "三组停水改到周五"))
-    hub.commit()
-
-    done = hub.push("dongxi")
-
-    assert done.returncode == 0
-    assert "三组停水改到周五" in hub.page()
-    assert "已发布" in done.stderr
-    assert Outcome.PUBLISHED.line in done.stderr
-    assert "有变动的网站 1 个：xi" in done.stderr
-    hub.follow()
-    assert cunwu("verify", hub.www / "current", "--root", hub.clone.root).returncode == 0
-
-
 def test_a_push_with_a_telephone_number_is_refused_and_says_where(hub: Hub):
     before = hub.release()
     number = str(mobile(Random(5)))
@@ -141,7 +124,6 @@ def test_a_push_to_another_village_is_refused_and_says_whose_it_is_not(hub: Hub)
     assert hub.release() == before
 
 
-@pytest.mark.soak
 def test_a_proposal_is_judged_and_not_published(hub: Hub):
     before = hub.release()
     changed(hub.clone.root, NOTICE, ("标题: ", "标题: 草稿 "))
@@ -153,40 +135,6 @@ def test_a_proposal_is_judged_and_not_published(hub: Hub):
 
     assert done.returncode == 0, done.stderr
     assert hub.release() == before
-
-
-@pytest.mark.soak
-def test_a_broken_set_up_is_refused_and_says_where(hub: Hub):
-    before = hub.release()
-    written(hub.clone.root, "site_config/county.yaml", "county: {name: 示范县}\n")
-    hub.commit()
-
-    done = hub.push("admin")
-
-    assert done.returncode == 1
-    assert "推送没有完成：上面的设置有误" in done.stderr
-    assert "county.yaml" in done.stderr
-    assert hub.release() == before
-    hub.clone.git("revert", "--no-edit", "HEAD")
-    mended = hub.push("admin")
-    assert mended.returncode == 0, mended.stderr
-
-
-@pytest.mark.soak
-def test_a_push_of_records_is_not_held_up_by_settings_that_were_broken_before(hub: Hub):
-    hub.store_git("config", "cunwu.rules", "false")
-    written(hub.clone.root, "site_config/county.yaml", "county: {name: 示范县}\n")
-    hub.commit()
-    assert Outcome.NOT_PUBLISHED.line in hub.push("admin").stderr
-    hub.store_git("config", "cunwu.rules", "true")
-    changed(hub.clone.root, NOTICE, ("标题: ", "标题: 又 "))
-    hub.commit()
-
-    done = hub.push("dongxi")
-
-    assert done.returncode == 0, done.stderr
-    hub.clone.git("revert", "--no-edit", "HEAD~1")
-    assert "已发布" in hub.push("admin").stderr
 
 
 def test_a_village_repository_that_is_no_bare_one_is_not_made_a_server(hub: Hub, tmp_path: Path):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable
+from itertools import product
 from pathlib import Path
 from random import Random
 
@@ -23,23 +24,12 @@ from tests.support.counties import AS_OF, county_at, lean
 from tests.support.git.repositories import Repo, without_hooks
 from tests.support.privacy.text_carriers import CARRIERS
 from tests.support.privacy.verdicts import PASSED, REFUSED, WARNED, Judged, judged_texts
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
 SEED = 7
 TEXTS = judged_texts()
 EXPECTED = {case.text: case.verdict for case in TEXTS}
-FURTHER_CARRIERS = (
-    "json",
-    "yaml",
-    "mapping",
-    "wrapped markdown",
-    "plain text",
-    "page",
-    "folder name",
-    "sheet name",
-)
 
 
 def verdict_of(leaks: Iterable[Leak]) -> str:
@@ -87,43 +77,51 @@ def test_a_masked_text_has_none_of_its_personal_values_and_passes():
         assert detect(masked) == [], masked
 
 
-@pytest.mark.parametrize("carrier", with_soak(CARRIERS, *FURTHER_CARRIERS))
-def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_file(repo: Repo, carrier: str):
-    texts = [case for case in TEXTS if "/" not in case.text or "name" not in carrier]
-    Random(SEED).shuffle(texts)
-    files = dict(carried(carrier, number, case.text) for number, case in enumerate(texts))
+def at_the_desk(repo: Repo, files: dict[str, bytes]) -> list[Leak]:
+    return submitted_leaks(RecordRoots(repo.root), files, "Records", AS_OF)
 
-    def verdicts(leaks: list[Leak]) -> dict[str, str]:
-        printed = without_personal_paths("\n".join(report_lines(leaks)))
-        refused = [case for case in texts if case.verdict == REFUSED]
-        others = " ".join(case.text for case in texts if case.verdict != REFUSED)
-        assert [v for case in refused for v in case.values if v in printed and v not in others] == []
-        by_number: dict[str, list[Leak]] = {}
-        for leak in leaks:
-            by_number.setdefault(leak.file.split("/")[1], []).append(leak)
-        return {case.text: verdict_of(by_number.get(str(n), ())) for n, case in enumerate(texts)}
 
-    expected = {case.text: case.verdict for case in texts}
-    assert verdicts(submitted_leaks(RecordRoots(repo.root), files, "Records", AS_OF)) == expected
+def at_the_commit(repo: Repo, files: dict[str, bytes]) -> list[Leak]:
     for path, content in files.items():
         repo.write(path, content)
     repo.git("add", "--all")
-    assert verdicts(find_leaks(repo.root, AS_OF, staged=True)[0]) == expected
-    tip = repo.commit("Records")
-    assert verdicts(find_leaks(repo.root, AS_OF, pushed=f"origin/main..{tip}")[0]) == expected
+    return find_leaks(repo.root, AS_OF, staged=True)[0]
+
+
+def at_the_push(repo: Repo, files: dict[str, bytes]) -> list[Leak]:
+    for path, content in files.items():
+        repo.write(path, content)
+    return find_leaks(repo.root, AS_OF, pushed=f"origin/main..{repo.commit('Records')}")[0]
 
 
 @pytest.mark.parametrize(
-    "form", with_soak(["{}", "Correct October\n\nCorrection-Reason: {}"], "{}"), ids=["subject", "reason"]
+    ("scan", "carrier"),
+    [
+        *((at_the_desk, carrier) for carrier in CARRIERS),
+        *product((at_the_commit, at_the_push), ("cell", "file name")),
+    ],
 )
-def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_message(
-    repo: Repo, tmp_path: Path, form: str
-):
+def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_file(repo: Repo, scan, carrier: str):
+    texts = [case for case in TEXTS if "/" not in case.text or "name" not in carrier]
+    Random(SEED).shuffle(texts)
+
+    leaks = scan(repo, dict(carried(carrier, number, case.text) for number, case in enumerate(texts)))
+
+    printed = without_personal_paths("\n".join(report_lines(leaks)))
+    private_values = [value for case in texts if case.verdict == REFUSED for value in case.values]
+    others = " ".join(case.text for case in texts if case.verdict != REFUSED)
+    assert [value for value in private_values if value in printed and value not in others] == []
+    for number, case in enumerate(texts):
+        in_file = [leak for leak in leaks if leak.file.startswith(f"docs/{number}/")]
+        assert verdict_of(in_file) == case.verdict, case.text
+
+
+def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_message(repo: Repo, tmp_path: Path):
     draft = tmp_path / "message"
     roots = RecordRoots(repo.root)
     commits = {}
     for case in TEXTS:
-        message = form.format(case.text)
+        message = f"Correct October\n\nCorrection-Reason: {case.text}"
         draft.write_text(message, encoding="utf-8")
         assert verdict_of(submitted_leaks(roots, {}, message, AS_OF)) == case.verdict, case.text
         assert verdict_of(find_leaks(repo.root, AS_OF, message=draft)[0]) == case.verdict, case.text

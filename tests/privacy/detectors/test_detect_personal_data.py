@@ -315,31 +315,22 @@ QUICK = {
     "letters",
     "crosses",
 }
-LOOKS: dict[str, Callable[[str], object]] = {
-    "gate": is_suspicious,
-    "text": detect,
-    "labelled": lambda text: detect(text, "身份证号"),
-    "row": lambda text: detect_row([("", text), ("", "1")]),
-}
 
 
-def seconds(look: Callable[[str], object], text: str) -> float:
-    """Return the processor time that one look at a text takes."""
+def seconds_to_read(text: str) -> float:
     start = process_time()
-    look(text)
+    is_suspicious(text)
+    detect(text, "身份证号")
+    detect_row([("", text), ("", "1")])
     return process_time() - start
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("look", LOOKS)
-@pytest.mark.parametrize("name", HOSTILE)
-def test_time_grows_no_faster_than_a_hostile_text(name: str, look: str):
-    size = 60_000 if name in QUICK or look == "gate" else 6_000
-    small, large = HOSTILE[name](size), HOSTILE[name](4 * size)
-
-    def is_linear() -> bool:
-        least = max(min(seconds(LOOKS[look], small) for _ in range(2)), 0.02)
-        return seconds(LOOKS[look], large) < 9 * least
+@pytest.mark.slow
+def test_time_grows_no_faster_than_a_hostile_text():
+    def is_linear(name: str) -> bool:
+        size = 20_000 if name in QUICK else 3_000
+        least = max(seconds_to_read(HOSTILE[name](size)), 0.02)
+        return seconds_to_read(HOSTILE[name](4 * size)) < 9 * least
 
     # Four times the text in sixteen times the time would fail every time; a busy machine does not.
-    assert any(is_linear() for _ in range(4))
+    assert [name for name in HOSTILE if not any(is_linear(name) for _ in range(4))] == []

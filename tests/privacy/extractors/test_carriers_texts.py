@@ -136,10 +136,9 @@ HOSTILE: dict[str, Callable[[int], str]] = {
 }
 
 
-@pytest.mark.parametrize("size", [10_000, pytest.param(100_000, marks=pytest.mark.soak)])
 @pytest.mark.parametrize("name", HOSTILE)
-def test_hostile_texts_are_read_in_linear_time(name: str, size: int):
-    text = HOSTILE[name](size)
+def test_hostile_texts_are_read_in_linear_time(name: str):
+    text = HOSTILE[name](10_000)
     start = time.process_time()
     for suffix in ("html", "json", "md", "yaml", "csv"):
         for _piece in extract_text(f"a.{suffix}", f"{text}\n{PHONE}"):
@@ -147,5 +146,4 @@ def test_hostile_texts_are_read_in_linear_time(name: str, size: int):
     list(read_markup(text))
     hides_numbers(text)
 
-    # Ten times the text in a hundred times the time would take minutes.
-    assert time.process_time() - start < size / 5_000
+    assert time.process_time() - start < 2

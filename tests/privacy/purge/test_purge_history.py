@@ -121,7 +121,6 @@ def test_purge_replaces_the_whole_of_each_value_with_a_common_prefix():
     )
 
 
-@pytest.mark.soak
 def test_a_value_may_be_as_long_as_a_page():
     value = "甲乙丙丁戊己庚辛壬癸" * 100
 

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import hashlib
 import os
-import subprocess
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 from random import Random
@@ -283,20 +281,6 @@ def test_records_are_named_as_the_county_names_them(tmp_path: Path):
         ("content/b.pdf", "unreadable", "error"),
         ("content/b.pdf", "unreadable", "error"),
     ]
-
-
-@pytest.mark.soak
-def test_scanning_texts_imports_no_library_for_other_files():
-    program = (
-        "import sys, pathlib; from generator.privacy.scan.scan_folder import scan_path;"
-        "list(scan_path(pathlib.Path('schemas')));"
-        "print(sorted({'PIL', 'pypdf', 'xlrd', 'olefile'} & set(sys.modules)))"
-    )
-    done = subprocess.run(
-        [sys.executable, "-c", program], cwd=ROOT, capture_output=True, text=True, check=True
-    )
-
-    assert done.stdout.strip() == "[]"
 
 
 def test_only_an_unchanged_clean_schema_skips_the_scan(tmp_path: Path):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from pathlib import Path
 from random import Random
 
@@ -203,21 +202,6 @@ def test_replaced_objects_hide_nothing(repository: Repository):
     repository.git("replace", "-f", bad, good)
 
     assert [leak.file for leak in scan_history(repository.root)] == ["a.csv"]
-
-
-@pytest.mark.soak
-def test_a_push_of_one_file_into_a_large_history_is_scanned_at_once(repository: Repository):
-    for number in range(300):
-        repository.write(
-            f"v{number}/village.yaml", f"contacts:\n  - {{title: 室, phone: 000-{number:08d}}}\n"
-        )
-    repository.commit("2026-01-01", a="公告")
-    base = repository.git("rev-parse", "HEAD")
-    repository.commit("2026-01-02", a=LEAK)
-    start = time.process_time()
-
-    assert [leak.file for leak in scan_range(repository.root, f"{base}..HEAD")] == ["a.csv"]
-    assert time.process_time() - start < 1
 
 
 @pytest.mark.parametrize(

@@ -5,13 +5,13 @@ from __future__ import annotations
 import re
 import subprocess
 import sys
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
 from tests.support.browser.web_servers import free_port
 from tests.support.git.repositories import left_alone
-from tests.support.manual.pages import PAGES, text_of
+from tests.support.manual.pages import text_of
 from tests.support.previews import wait_for
 from tests.support.wheel import without_source
 
@@ -44,12 +44,6 @@ def blocks_of(page: str) -> list[Block]:
     """Return the fenced blocks of a page, in order."""
     fences = _FENCE.findall(text_of(page))
     return [Block(page, language, text, bool(excuse)) for excuse, language, text in fences]
-
-
-def every_block() -> Iterator[Block]:
-    """Yield the blocks of all pages."""
-    for page in PAGES:
-        yield from blocks_of(page)
 
 
 class Reader:

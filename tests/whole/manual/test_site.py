@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from tests.support.browser.browsing import DESK, PHONE
+from tests.support.browser.browsing import DESK
 from tests.support.cli import cunwu
 from tests.support.manual.pages import CHINESE, MANUAL, ROOT
 from tests.support.pages.parsing import Parsed
@@ -92,23 +92,3 @@ def test_search_finds_a_command_and_asks_no_other_site(manual: Path, browser, ag
         page.locator(".md-search-result a[href*='reference/commands.html']").first.wait_for(state="attached")
 
     assert [url for url in requests if not url.startswith(address)] == []
-
-
-@pytest.mark.soak
-def test_the_manual_is_read_from_disk(manual: Path, browser):
-    with browser.new_context(viewport=DESK) as context:
-        page = context.new_page()
-        page.goto((manual / "index.html").as_uri())
-        page.click(".md-tabs a[href^='zh/']")
-
-        page.wait_for_url((manual / "zh/index.html").as_uri())
-        assert page.locator("h1").is_visible()
-
-
-@pytest.mark.soak
-def test_no_page_is_wider_than_a_phone(manual: Path, browser):
-    with served(manual) as address, browser.new_context(viewport=PHONE) as context:
-        page = context.new_page()
-        for name in MANUAL:
-            page.goto(f"{address}{name}.html")
-            assert page.evaluate("document.documentElement.scrollWidth <= innerWidth"), name

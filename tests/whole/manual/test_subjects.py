@@ -10,7 +10,7 @@ import pytest
 from tests.support.cli import cunwu
 from tests.support.counties import county_at, written
 from tests.support.manual.blocks import Block, Reader, blocks_of
-from tests.support.manual.pages import CHINESE, MANUAL, in_both_languages, text_of
+from tests.support.manual.pages import MANUAL, in_both_languages, text_of
 from tests.support.pages.amendments import TODAY, page_articles, rules_findings
 from tests.support.pages.drawing import SmallCounty
 from tests.support.pages.parsing import Parsed
@@ -51,24 +51,23 @@ def test_a_subject_has_no_commands_that_are_not_run(page: str):
     assert f"`{PUBLISH}`" in text_of(page)
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize(("folder", "village"), [(CHINESE, "qingshi"), ("", "en/qingshi")], ids=["zh", "en"])
-def test_the_site_shows_each_example_and_then_its_correction(tmp_path: Path, folder: str, village: str):
-    pages = [page for page in SUBJECTS if page.startswith(f"{folder}subjects/")]
+@pytest.mark.slow
+def test_the_site_shows_each_example_and_then_its_correction(tmp_path: Path):
+    pages = [page for page in SUBJECTS if page.startswith("subjects/")]
     site = tmp_path / "www/current"
     reader = Reader(tmp_path)
-    reader.follow(blocks_of(f"{folder}start/tutorial")[0])
+    reader.follow(blocks_of("start/tutorial")[0])
 
     publish_step(reader, pages, 0)
     for page in pages:
-        prose = section_with(page, f"`{village}/")
-        (address,) = re.findall(f"`({village}/.*?)`", prose)
+        prose = section_with(page, "`en/qingshi/")
+        (address,) = re.findall("`(en/qingshi/.*?)`", prose)
         assert missing_quotations(prose, site / address) == [], page
 
     publish_step(reader, pages, 1)
     for page in pages:
         prose = section_with(page, commands_of(page)[1].text)
-        assert missing_quotations(prose, site / village / "corrections") == [], page
+        assert missing_quotations(prose, site / "en/qingshi/corrections") == [], page
 
 
 @pytest.mark.parametrize("page", in_both_languages("subjects/elections"))

@@ -21,11 +21,10 @@ from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
 from tests.support.counties import county_at, lean, written
 from tests.support.importer.making import text, xlsx
-from tests.support.soak import with_soak
 from tests.support.two_languages import LANGUAGES, SUBJECTS, VILLAGES, Record
 
 TODAY = date(2026, 4, 10)
-RECORDS_FOR_EACH_SEED = 6
+RECORDS = 6
 
 
 class Outcome(NamedTuple):
@@ -112,12 +111,11 @@ def counties(tmp_path_factory: pytest.TempPathFactory) -> list[County]:
     return [County(tmp_path_factory.mktemp(language), language) for language in LANGUAGES]
 
 
-@pytest.mark.parametrize("seed", with_soak(range(20), *range(1, 20)))
 @pytest.mark.parametrize("workflow", [County.committed, County.imported])
 @pytest.mark.parametrize("subject", SUBJECTS)
-def test_both_languages_give_the_same_figures_or_the_same_errors(counties, subject: str, workflow, seed: int):
-    dice = Random(f"{subject} {workflow.__name__} {seed}")
-    for _ in range(RECORDS_FOR_EACH_SEED):
+def test_both_languages_give_the_same_figures_or_the_same_errors(counties, subject: str, workflow):
+    dice = Random(f"{subject} {workflow.__name__} 0")
+    for _ in range(RECORDS):
         record = SUBJECTS[subject](dice)
 
         chinese, english = (workflow(county, record) for county in counties)

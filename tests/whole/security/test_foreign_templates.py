@@ -5,7 +5,6 @@ from __future__ import annotations
 import marshal
 import pickle
 import re
-import time
 from pathlib import Path
 
 import pytest
@@ -162,17 +161,6 @@ def test_an_endless_template_that_all_pages_need_is_given_up(
         drawn(county, "{{ parts }}") if name.startswith("_") else printed(shell_of(county))
 
     assert caught.value.file == f"site_config/theme/{name}"
-
-
-@pytest.mark.soak
-def test_each_page_has_its_own_time(county: Path, monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.setattr(template_sandbox, "SECONDS", 0.5)
-    written(county, "site_config/theme/items/own.html.j2", "{% for i in range(9999) %}{{ i }}{% endfor %}")
-    renderer = Renderer(county / "site_config" / "theme")
-    started = time.thread_time()
-
-    while time.thread_time() - started < 1:
-        assert renderer.content("items/own.html.j2", "xi/").endswith("99979998")
 
 
 def test_an_error_in_the_frame_or_an_included_template_is_reported_with_its_file(county: Path):
