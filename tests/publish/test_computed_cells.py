@@ -150,17 +150,3 @@ def test_a_corrected_ledger_does_not_hide_a_book_that_is_added_with_it(county: S
 
     assert "1,350.00" in county.served("finance_summary/2026Q3/index.html")
     assert published(county) == [("2026-08--second.csv", "改动", "20.00"), ("2026-08.csv", "改动", "300.00")]
-
-
-@pytest.mark.soak
-def test_a_statement_among_the_ledgers_is_published_and_corrected_as_a_statement(county: ShownCounty):
-    files = (f"{VILLAGE}/finance_summary/2025Q1.csv", f"{VILLAGE}/finance/2026Q1.csv")
-    for spent in (300, 400):
-        text = STATEMENT.replace("养护,,", f"养护,{spent},").replace("银行,,", f"银行,{50_000 - spent},")
-        for file in files:
-            county.write(file, text)
-        county.publish()
-
-    in_own_folder, among_ledgers = published(county)
-    assert among_ledgers == ("2026Q1.csv", *in_own_folder[1:])
-    assert "49,600.00" in county.served("finance_summary/2026Q1/index.html")

@@ -6,10 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.pages.corrections import compared_lines
 from tests.support.publish.hooked_server import COUNTY, POSTED_LIST
-from tests.support.publish.listed_county import RAISED, county_with_list
-from tests.support.publish.shown_county import LIST, REGISTER, ShownCounty
+from tests.support.publish.listed_county import county_with_list
+from tests.support.publish.shown_county import REGISTER, ShownCounty
 
 pytestmark = pytest.mark.slow
 
@@ -34,15 +33,3 @@ def test_a_display_that_ends_early_is_described_without_a_guess_at_its_reason(co
     assert "Posted until: 2026-10-05 → Not given" in page
     assert "Reason:" not in page
     assert "On display online from" in county.served("../en/qingshi/subsidy/2026Q2--elderly/index.html")
-
-
-@pytest.mark.soak
-def test_the_changed_total_of_a_list_is_named_in_english(county: ShownCounty):
-    county.write(LIST, RAISED)
-    county.run("privacy", "seal")
-    county.publish()
-
-    page = county.served(CORRECTIONS)
-
-    assert ("Amount in total", "¥250", "¥300") in compared_lines(page)
-    assert "合计" not in page

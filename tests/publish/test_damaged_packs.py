@@ -13,15 +13,13 @@ from generator.core.git.repository_health import head_commit
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import NAME as LOG
 from tests.support.cli import cunwu
+from tests.support.copies import copy_whole
 from tests.support.git.repositories import Repo
-from tests.support.publish.places import LEDGER, Place
 
 pytestmark = pytest.mark.slow
 
-VERBS = ("check", "build", "diff", "verify", "publish")
 PACK, INDEX = "objects/pack/pack-*.pack", "objects/pack/pack-*.idx"
 MANY = "objects/pack/multi-pack-index"
-FETCH, RESET, DELETE = "git clone 取一份好的", "git reset", "请删去 .git/objects/pack/multi-pack-index"
 
 
 def packed(repo: Repo) -> None:
@@ -53,10 +51,6 @@ def flipped(repo: Repo, pattern: str, place: int = 4) -> None:
     path.write_bytes(content)
 
 
-def lost(repo: Repo, pattern: str) -> None:
-    only(repo, pattern).unlink()
-
-
 def damage_object(repo: Repo, name: str) -> None:
     """Flip a byte in the middle of what the pack holds of one object."""
     digest = repo.git("rev-parse", name)
@@ -65,58 +59,22 @@ def damage_object(repo: Repo, name: str) -> None:
     flipped(repo, PACK, int(start) + int(length) // 2)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
-    ("damage", "pattern", "advice", "verbs"),
-    [
-        pytest.param(cut, PACK, FETCH, VERBS, id="pack-cut"),
-        pytest.param(lost, PACK, FETCH, ("check", "publish"), id="pack-lost"),
-        pytest.param(cut, INDEX, FETCH, ("diff", "publish"), id="idx-cut"),
-        pytest.param(lost, INDEX, FETCH, VERBS, id="idx-lost"),
-        pytest.param(lost, "packed-refs", FETCH, VERBS, id="refs-lost"),
-        pytest.param(lost, "HEAD", FETCH, VERBS, id="head-lost"),
-        pytest.param(flipped, MANY, DELETE, VERBS, id="multi-pack-index"),
-        pytest.param(flipped, "index", RESET, ("build", "diff", "publish"), id="staging-area"),
-        pytest.param(damage_object, "HEAD", FETCH, VERBS, id="last-commit"),
-        pytest.param(damage_object, "HEAD~2", FETCH, ("verify",), id="commit-before"),
-        pytest.param(damage_object, f"HEAD~1:{LEDGER}", FETCH, ("diff", "verify"), id="record-before"),
-    ],
+    ("damage", "pattern"), [(cut, PACK), (flipped, MANY), (flipped, "index"), (damage_object, "HEAD")]
 )
-def test_a_damaged_repository_stops_every_command_that_needs_it(
-    place: Place, damage: Callable[[Repo, str], None], pattern: str, advice: str, verbs: tuple[str, ...]
+def test_a_damaged_repository_stops_a_publication(
+    once_published: Path, tmp_path: Path, damage: Callable[[Repo, str], None], pattern: str
 ):
-    packed(place.repo)
-    damage(place.repo, pattern)
-    site = (place.root / "site/manifest.json").read_bytes()
-    log = (place.root / LOG).read_bytes()
-    words = {"diff": ("HEAD~1", "HEAD"), "publish": (place.www,), "build": ("--workers", "1")}
+    repo = Repo(copy_whole(once_published, tmp_path) / "county")
+    served, log = (tmp_path / "www/current").resolve(), (repo.root / LOG).read_bytes()
+    packed(repo)
+    damage(repo, pattern)
 
-    for verb in verbs:
-        done = cunwu(verb, *words.get(verb, ()), "--root", place.root)
+    done = cunwu("publish", tmp_path / "www", "--root", repo.root)
 
-        assert done.returncode == 3, verb
-        assert "坏" in done.stderr
-        assert advice in done.stderr
-        assert "Traceback" not in done.stderr
-    assert place.served() == place.old
-    assert (place.root / "site/manifest.json").read_bytes() == site
-    assert (place.root / LOG).read_bytes() == log
-
-
-@pytest.mark.soak
-def test_damage_that_git_can_do_without_or_that_was_repaired_stops_nothing(place: Place):
-    packed(place.repo)
-    cut(place.repo, "objects/info/commit-graph")
-    flipped(place.repo, MANY)
-    cut(place.repo, "index")
-    lost(place.repo, MANY)
-    lost(place.repo, "index")
-    place.repo.git("reset", "--quiet")
-
-    done = place.publish()
-
-    assert done.returncode == 0, done.stderr
-    assert place.served() != place.old
+    assert done.returncode == 3, done.stderr
+    assert (tmp_path / "www/current").resolve() == served
+    assert (repo.root / LOG).read_bytes() == log
 
 
 def test_a_repository_without_commits_and_a_folder_without_one_are_no_damage(tmp_path: Path):

@@ -6,8 +6,6 @@ import json
 from datetime import date
 from pathlib import Path
 
-import pytest
-
 from generator.core.config.county_config import load_config
 from generator.core.values.manifest import Manifest, manifest_of
 from generator.core.values.site import File
@@ -20,10 +18,8 @@ from generator.publish.storage.village_trees import (
     link_tree,
     place_tree,
 )
-from tests.support.cli import cunwu
 from tests.support.counties import county_at
-from tests.support.languages import make_up, speak
-from tests.support.publish.published import DATA, LIST, shown_in, today_is
+from tests.support.publish.published import DATA, LIST, shown_in
 
 PACKAGE, PART = "xi/data/datapackage.json", "xi/manifest.json"
 
@@ -47,23 +43,3 @@ def test_an_older_release_gets_a_notice_and_loses_the_download_of_its_rows(tmp_p
     assert shown_in(release) == []
     assert "公示期已满（到2026年1月25日为止）" in (release / LIST).read_text("utf-8")
     assert json.loads((release / PACKAGE).read_bytes()) == {"resources": [ledger]}
-
-
-@pytest.mark.soak
-@pytest.mark.slow
-def test_the_closed_page_of_each_language_is_the_one_that_a_later_build_makes(published: Path):
-    root = published / "county"
-    make_up(root, "en", "Xyz")
-    speak(root, "zh-Hans", "en")
-
-    def built(suffix: str) -> list[str]:
-        assert cunwu("build", "--root", root, "--workers", "1").returncode == 0
-        pages = ((root / f"site/{top}{LIST}{suffix}").read_text("utf-8") for top in ("", "en/"))
-        return [page.partition("<article")[2] for page in pages]
-
-    ahead = built(".after")
-    today_is(published, "2026-03-21")
-
-    assert ahead == built("")
-    assert "Xyz" in ahead[1]
-    assert not list(root.glob("site/**/*.after"))

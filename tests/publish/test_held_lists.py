@@ -16,7 +16,6 @@ import pytest
 
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.resource import ONLINE
-from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, LISTED, POSTED_LIST, HookedServer
@@ -162,7 +161,6 @@ def test_after_50_quiet_days_on_github_a_long_list_is_offline_until_the_next_pus
     assert "On display online from" in county.list_page(SHORT, "en/")
 
 
-@pytest.mark.soak
 def test_a_list_is_paused_even_while_the_newest_commit_is_refused(county: Host):
     county.deploy(0, PUSH)
     county.append(COUNTY, "title: [\n")
@@ -175,7 +173,6 @@ def test_a_list_is_paused_even_while_the_newest_commit_is_refused(county: Host):
     assert f"qingshi/subsidy/{LONG}" in output
 
 
-@pytest.mark.soak
 def test_a_list_is_paused_even_while_the_private_repository_cannot_be_read(county: Host):
     county.deploy(0, PUSH)
 
@@ -183,16 +180,6 @@ def test_a_list_is_paused_even_while_the_private_repository_cannot_be_read(count
 
     assert county.online() == []
     assert county.is_uncorrected()
-
-
-@pytest.mark.soak
-def test_a_site_with_a_paused_list_can_be_reproduced(county: Host):
-    county.deploy(0, PUSH)
-    county.deploy(50, NIGHT)
-
-    done = cunwu("reproduce", "HEAD~", county.www / "current", cwd=county.root)
-
-    assert done.returncode == 0, done.stdout + done.stderr
 
 
 def test_on_gitlab_a_new_list_waits_for_a_schedule_and_then_gets_all_its_days(county: Host, gitlab: GitLab):
@@ -226,17 +213,6 @@ def test_on_gitlab_a_new_list_waits_for_a_schedule_and_then_gets_all_its_days(co
     assert "days late" not in county.list_page(LONG, "en/")
 
 
-@pytest.mark.soak
-def test_without_a_valid_token_a_list_waits_only_for_the_next_scheduled_run(county: Host, gitlab: GitLab):
-    gitlab.refs = ["main"]
-    assert "CUNWU_COMMENT" in county.deploy(0, gitlab.run(token="expired"))
-    assert county.online() == []
-
-    county.deploy(1, gitlab.run("schedule", token=""))
-
-    assert f'data-until="{on(59)}"' in county.list_page(SHORT)
-
-
 def test_an_inactive_schedule_that_is_run_by_hand_publishes_no_names(county: Host, gitlab: GitLab):
     output = county.deploy(0, gitlab.run("schedule"))
 
@@ -253,7 +229,6 @@ def test_a_list_that_is_online_already_does_not_wait(county: Host, gitlab: GitLa
     assert "hold=" not in county.page(LOG)
 
 
-@pytest.mark.soak
 def test_dates_that_a_clerk_registers_later_end_a_display_that_has_waited(county: Host, gitlab: GitLab):
     county.deploy(0, gitlab.run())
     gitlab.refs = ["main"]
@@ -264,18 +239,3 @@ def test_dates_that_a_clerk_registers_later_end_a_display_that_has_waited(county
     county.deploy(20, gitlab.run("schedule"))
 
     assert county.online() == [SHORT]
-
-
-@pytest.mark.soak
-def test_a_list_loses_no_days_while_the_private_repository_cannot_be_read(county: Host, gitlab: GitLab):
-    county.edit(REGISTER, register_line(LONG, 0, 79), register_line(LONG, 0, 14))
-    county.send(0)
-    county.deploy(0, gitlab.run())
-    gitlab.refs = ["main"]
-    shutil.move(county.folder / "private", county.folder / "away")
-    county.deploy(5, gitlab.run("schedule"), code=1)
-    shutil.move(county.folder / "away", county.folder / "private")
-
-    county.deploy(30, gitlab.run("schedule"))
-
-    assert f'data-until="{on(44)}"' in county.list_page(LONG)

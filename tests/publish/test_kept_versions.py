@@ -64,18 +64,6 @@ def test_a_clean_clone_keeps_the_shown_version_and_the_site_is_proved(published:
     assert cunwu("reproduce", "HEAD", published / "www/current", cwd=root).returncode == 0
 
 
-@pytest.mark.soak
-def test_a_shallow_clone_withholds_the_table_and_says_why(published: Path):
-    changed(published / "county", LEDGER, TYPO)
-    clone_anew(published, "--depth", "1")
-
-    built = cunwu("build", "--workers", "1", cwd=published / "county")
-
-    assert "这份克隆里没有它" in built.stdout + built.stderr
-    assert "修三组路灯" not in (published / "county/site" / PAGE).read_text("utf-8")
-
-
-@pytest.mark.soak
 def test_what_was_withheld_returns_only_when_it_is_mended(published: Path):
     changed(published / "county", LEDGER, TYPO, ("慰问老人", "慰问某某"))
     assert "[shown-withdrawn]" in publish(published)

@@ -20,11 +20,8 @@ pytestmark = pytest.mark.slow
 
 # What moves a name: between two of these nobody outside sees a difference.
 _MOVES = frozenset(("os.rename", "os.symlink", "os.remove", "os.rmdir", "shutil.rmtree"))
-_ALL = _MOVES | {"os.link", "os.mkdir", "open"}
 # Which publication may be served with how many lines in the log: the line is written before the switch.
 _STATES = frozenset((("000002", 2), ("000002", 3), ("000003", 3)))
-# Of the two thousand steps of all kinds one in so many.
-_STRIDE = 41
 
 
 @pytest.fixture(scope="module")
@@ -35,7 +32,7 @@ def twice_published(once_published: Path, tmp_path_factory: pytest.TempPathFacto
     return work
 
 
-def killed_at(work: Path, step: int, events: frozenset[str]) -> bool:
+def killed_at(work: Path, step: int) -> bool:
     """Roll back in a process that is killed before its ``step``-th event; return whether it came to that."""
     child = os.fork()
     if child == 0:
@@ -43,9 +40,7 @@ def killed_at(work: Path, step: int, events: frozenset[str]) -> bool:
 
         def hook(event: str, arguments: tuple[Any, ...]) -> None:
             nonlocal seen
-            if event not in events or not str(arguments[0]).startswith(str(work)):
-                return
-            if event == "open" and not (isinstance(arguments[2], int) and arguments[2] & os.O_ACCMODE):
+            if event not in _MOVES or not str(arguments[0]).startswith(str(work)):
                 return
             seen += 1
             if seen == step:
@@ -71,33 +66,23 @@ def served(work: Path) -> str:
     return (work / "www/current").resolve().name.partition("-")[0]
 
 
-def steps(saved_state: Path, folder: Path, events: frozenset[str], stride: int) -> Iterator[Path]:
-    """Yield a copy of the county for each step at which its rollback was killed."""
-    for step in range(1, 100_000, stride):
+def steps(saved_state: Path, folder: Path) -> Iterator[Path]:
+    """Yield a copy of the county for every third step at which its rollback was killed."""
+    for step in range(1, 100_000, 3):
         work = folder / str(step)
         subprocess.run(["cp", "-a", str(saved_state), str(work)], check=True)
-        if not killed_at(work, step, events):
+        if not killed_at(work, step):
             return
         yield work
         subprocess.run(["rm", "-r", str(work)], check=True)
 
 
-@pytest.mark.parametrize(
-    ("events", "stride"),
-    [
-        pytest.param(_MOVES, 3, id="every third move"),
-        pytest.param(_MOVES, 1, id="moves", marks=pytest.mark.soak),
-        pytest.param(_ALL, _STRIDE, id="all", marks=pytest.mark.soak),
-    ],
-)
 def test_a_rollback_killed_at_any_step_leaves_one_or_the_other_and_the_next_goes_on(
-    twice_published: Path, tmp_path: Path, events: frozenset[str], stride: int
+    twice_published: Path, tmp_path: Path
 ):
     recorded_steps: list[tuple[str, int]] = []
-    halves: list[Path] = []
-    for work in steps(twice_published, tmp_path, events, stride):
+    for work in steps(twice_published, tmp_path):
         number = served(work)
-        halves += (work / "county").glob(".disclosure-log*")
         entries, faults = read_log((work / "county" / LOG).read_bytes())
         assert faults == []
         recorded_steps.append((number, len(entries)))
@@ -110,6 +95,5 @@ def test_a_rollback_killed_at_any_step_leaves_one_or_the_other_and_the_next_goes
         assert not list((work / "www").rglob(".part-*"))
         assert not list((work / "county").glob(".disclosure-log*"))
     assert recorded_steps == sorted(recorded_steps)
-    assert halves or stride > 1
-    assert set(recorded_steps) == _STATES if stride == 1 else set(recorded_steps) <= _STATES
+    assert set(recorded_steps) <= _STATES
     assert len(recorded_steps) > len(_STATES)

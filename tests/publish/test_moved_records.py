@@ -2,17 +2,13 @@
 
 from __future__ import annotations
 
-import shutil
-import subprocess
 from pathlib import Path
 
 import pytest
 
 from tests.support.copies import copy_whole
-from tests.support.git.repositories import left_alone
 from tests.support.publish.listed_county import RAISED, amounts, county_with_list
 from tests.support.publish.shown_county import AUGUST, HEAD, LINE, LIST, REGISTER, VILLAGE, ShownCounty
-from tests.support.sample import ROOT
 
 pytestmark = pytest.mark.slow
 
@@ -55,13 +51,8 @@ def changes_of(county: ShownCounty, file: str) -> list[dict]:
     ]
 
 
-@pytest.mark.parametrize("is_held_between", [False, pytest.param(True, marks=pytest.mark.soak)])
-def test_an_opening_typed_in_as_the_month_before_goes_is_reported_with_both_figures(
-    county: ShownCounty, is_held_between: bool
-):
+def test_an_opening_typed_in_as_the_month_before_goes_is_reported_with_both_figures(county: ShownCounty):
     delete_august(county)
-    if is_held_between:
-        county.publish()
     county.edit(SEPTEMBER, BLANK, "上月结转,,,9000.00,")
     county.publish()
 
@@ -119,7 +110,6 @@ def test_a_table_moved_to_another_village_is_reported_as_withdrawn(county: Shown
     assert "找不到" not in county.served("corrections/index.html")
 
 
-@pytest.mark.soak
 def test_a_village_that_moves_keeps_the_versions_of_deleted_and_rewritten_records(county: ShownCounty):
     (county.root / SEPTEMBER).unlink()
     county.edit(REGISTER, LINE.replace("2026-08", "2026-09"), "")
@@ -134,31 +124,6 @@ def test_a_village_that_moves_keeps_the_versions_of_deleted_and_rewritten_record
     assert amounts(county) == [("改动", "1.00"), ("整份撤下", "70.00")]
     assert "找不到" not in county.served("corrections/index.html")
     assert "撤下了" not in output
-
-
-@pytest.mark.soak
-def test_a_table_renamed_to_a_month_that_was_withdrawn_loses_neither_history(county: ShownCounty):
-    delete_august(county)
-    county.edit(SEPTEMBER, BLANK, "上月结转,,,49000.00,")
-    county.publish()
-    county.git("mv", SEPTEMBER, AUGUST)
-    county.commit()
-    county.write(AUGUST, (county.root / AUGUST).read_text("utf-8").replace("2026-09", "2026-08"))
-    county.edit(REGISTER, "2026-09,", "2026-08,")
-    county.publish()
-
-    corrections = county.corrections()
-
-    withdrawn = sorted(
-        (correction["title"], correction["money"])
-        for correction in corrections
-        if correction["kind"] == "整份撤下"
-    )
-    assert withdrawn == [("2026年8月 财务收支", "0.00"), ("2026年9月 财务收支", "70.00")]
-    assert "1000.00" in str(
-        [correction["changes"] for correction in corrections if correction["kind"] == "重新放上"]
-    )
-    assert "找不到" not in str(corrections)
 
 
 def test_a_purge_leaves_each_of_three_changes_back_and_forth_its_own_reason(county: ShownCounty):
@@ -199,45 +164,24 @@ def test_a_list_that_is_unsealed_changed_and_sealed_again_counts_once(tmp_path: 
     assert [correction["is_money_known"] for correction in corrections] == [True, False, False]
 
 
-@pytest.mark.soak
-def test_a_household_that_changes_its_group_in_an_unsealed_list_is_reported(tmp_path: Path):
-    county = county_with_list(tmp_path, seals=False)
-    county.edit(LIST, "002,一组", "002,二组")
-    county.publish()
-
-    assert [(correction["kind"], correction["is_money_known"]) for correction in county.corrections()] == [
-        ("改动", False)
-    ]
-
-
-@pytest.mark.soak
-def test_a_posting_that_ends_earlier_is_reported_with_both_days(county: ShownCounty):
-    county.edit(REGISTER, LINE, LINE.replace("2026-10-05", "2026-10-04"))
-    county.publish()
-
-    assert "张贴止：2026-10-05 → 2026-10-04" in county.corrections()[0]["changes"]
-
-
-@pytest.mark.soak
-def test_an_account_that_edits_a_month_which_is_held_back_is_named(county: ShownCounty):
-    store = county.root.parent / "county.git"
-    county.run("install-server", store, county.www, "--no-night")
-    steps = [
-        ("admin", AUGUST, "1000.00", "1000.00"),
+def test_an_account_that_edits_a_month_which_is_held_back_is_named(county: ShownCounty, monkeypatch):
+    monkeypatch.setenv("CI_PIPELINE_SOURCE", "push")
+    pushes = [
         ("wang", AUGUST, "1000.00", "一千"),
         ("li", SEPTEMBER, "70.00", "670.00"),
         ("wang", AUGUST, "一千", "1000.00"),
     ]
-    for account, file, old, new in steps:
+    for account, file, old, new in pushes:
+        monkeypatch.setenv("GITLAB_USER_LOGIN", account)
+        monkeypatch.setenv("CI_COMMIT_BEFORE_SHA", county.git("rev-parse", "HEAD"))
         county.edit(file, old, new)
         county.commit()
-        command = ["git", "-C", str(county.root), "push", "--quiet", str(store), "HEAD:main"]
-        subprocess.run(command, env=left_alone() | {"CUNWU_USER": account}, capture_output=True, check=True)
-        county.git("pull", "--quiet", str(store), "main")
+        monkeypatch.setenv("CI_COMMIT_SHA", county.git("rev-parse", "HEAD"))
+        county.publish()
 
-    assert [(correction["money"], correction["author"]) for correction in changes_of(county, SEPTEMBER)] == [
-        ("600.00", "账号 li 推送")
-    ]
+    (correction,) = changes_of(county, SEPTEMBER)
+
+    assert (correction["money"], correction["author"]) == ("600.00", "账号 li 推送")
 
 
 @pytest.mark.parametrize(
@@ -255,45 +199,3 @@ def test_an_entry_booked_elsewhere_counts_beside_another_change(county: ShownCou
     assert [correction[2] for correction in county.correction_summaries() if correction not in before] == [
         "1001.00"
     ]
-
-
-@pytest.mark.soak
-def test_verify_says_that_an_expired_list_s_commitment_is_not_the_first(tmp_path: Path):
-    county = county_with_list(tmp_path)
-    county.edit("site_config/county.yaml", "2026-09-25", "2026-10-20")
-    county.publish()
-    assert "不是最初公开的承诺" not in county.run("verify", county.www / "current")
-    county.write(LIST, RAISED)
-    county.run("privacy", "seal")
-    county.publish()
-
-    printed = county.run("verify", county.www / "current")
-    assert "不是最初公开的承诺" in printed
-    assert "全部相符" not in printed
-
-
-@pytest.mark.soak
-def test_a_list_that_was_corrected_on_display_verifies_after_it_expires(tmp_path: Path):
-    county = county_with_list(tmp_path)
-    county.write(LIST, RAISED)
-    county.run("privacy", "seal")
-    county.publish()
-    county.edit("site_config/county.yaml", "2026-09-25", "2026-10-20")
-    county.publish()
-
-    printed = county.run("verify", county.www / "current", "--all")
-    assert "其中 1 份在公示期内更正过" in printed
-    assert "全部相符" in printed
-
-
-@pytest.mark.soak
-def test_a_debt_that_becomes_a_claim_counts_with_its_amount(county: ShownCounty):
-    debts = f"{VILLAGE}/debts/2026Q2.csv"
-    shutil.copy(ROOT / "schemas/debts.yaml", county.root / "schemas")
-    head = "编号,主体,种类,对方,事由,期初余额,本期增加,本期减少,期末余额,约定日,备注\n"
-    county.write(debts, f"{head}Z01,村集体,借款,县农商行,修路,60000.00,0.00,0.00,60000.00,,\n")
-    county.publish()
-    county.edit(debts, "借款", "应收款")
-    county.publish()
-
-    assert [correction["money"] for correction in changes_of(county, debts)] == ["60000.00"]

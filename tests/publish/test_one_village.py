@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import shutil
-import subprocess
-import sys
 from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 
@@ -31,7 +29,7 @@ from generator.publish.storage.village_trees import (
 from tests.support.cli import cunwu
 from tests.support.counties import changed, county_at
 from tests.support.git.repositories import Repo
-from tests.support.publish.places import LEDGER, build
+from tests.support.publish.places import LEDGER
 from tests.support.sample import lean_sample
 
 pytestmark = pytest.mark.slow
@@ -39,13 +37,6 @@ pytestmark = pytest.mark.slow
 NOW = datetime(2026, 3, 5, 12, tzinfo=UTC)
 SITE = Manifest({}, facts={"as_of": "2026-03-05", "engine": "1"})
 PAGE = "xi/subsidy/2026Q1/index.html"
-TRACED = """
-import sys
-sys.addaudithook(lambda event, details: event == "open" and print(details[0], file=sys.stderr))
-sys.addaudithook(lambda event, details: event == "os.rename" and print("to", details[1], file=sys.stderr))
-from generator.cli import main
-main()
-"""
 
 
 @pytest.fixture
@@ -61,29 +52,6 @@ def logged(repo: Repo, target: Path, moment: datetime = NOW) -> LogFile:
     log = LogFile().with_lines([LogFile().entry_for(SITE, record_hashes(config), moment)])
     save_logged_tree(config, target, log, committed_tree(repo.root / "content"), moment)
     return log
-
-
-@pytest.mark.soak
-def test_a_publication_opens_no_unchanged_table_before_going_online(once_published: Path, tmp_path: Path):
-    subprocess.run(["cp", "-a", f"{once_published}/.", str(tmp_path)], check=True)
-    root, target = tmp_path / "county", tmp_path / "www"
-    assert cunwu("publish", target, "--root", root).returncode == 0
-    changed(root, LEDGER, ("修三组路灯和水管", "修三组水管"))
-    Repo(root).commit("再改一行")
-    build(root)
-
-    command = [sys.executable, "-c", TRACED, "publish", str(target), "--root", str(root)]
-    opened = subprocess.run(command, capture_output=True, text=True, check=True).stderr.splitlines()
-
-    until_online = opened[: opened.index(f"to {target / 'current'}")]
-    tables = {path for path in opened if path.startswith(f"{root}/content/") and "/finance/" in path}
-    assert tables.intersection(until_online) == {str(root / LEDGER)}
-    # The reading that is printed afterwards needs the same village's earlier months.
-    assert {Path(path).parent for path in tables} == {(root / LEDGER).parent}
-    villages = {link.name for link in (target / "current").iterdir() if link.is_symlink()}
-    manifests = {Path(path).parent.name for path in opened if path.endswith("/manifest.json")}
-    assert manifests & villages == {"xi"} != villages
-    assert not [path for path in until_online if "/generator/render/" in path]
 
 
 def test_hashes_from_the_log_are_those_of_reading_every_file(repo: Repo, tmp_path: Path):

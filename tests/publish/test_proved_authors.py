@@ -14,7 +14,7 @@ from tests.support.git.repositories import Repo, left_alone, without_hooks
 from tests.support.publish.shown_county import AUGUST, REGISTER, ShownCounty
 
 
-@pytest.mark.soak
+@pytest.mark.slow
 def test_two_pushes_that_go_out_together_keep_each_its_own_account(tmp_path: Path):
     county, store = ShownCounty(tmp_path), tmp_path / "county.git"
     county.begin()

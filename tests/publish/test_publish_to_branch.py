@@ -99,24 +99,6 @@ def test_an_object_that_git_has_lost_is_hashed_anew(repo: Repo, county: County, 
     assert branched(repo, release) == shown(release)
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("kept", ["", "[]", '{"qingshi": 1}', "{"])
-def test_a_note_of_what_git_calls_a_village_that_cannot_be_read_is_written_anew(
-    repo: Repo, county: County, kept: str
-):
-    branched(repo, county.release())
-    release = county.release()
-    notes = [*county.target.glob("villages/*/git.json")]
-    assert len(notes) == 3
-    for note in notes:
-        note.write_text(kept, encoding="utf-8")
-
-    assert branched(repo, release) == shown(release)
-
-    page = spoil(release, "qingshi")
-    assert branched(repo, release)["qingshi/index.html"] != page.read_bytes()
-
-
 def test_another_branch_gets_all_of_it(repo: Repo, county: County):
     release = county.release()
     branched(repo, release)

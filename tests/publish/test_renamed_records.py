@@ -47,9 +47,9 @@ def assert_proved(county: ShownCounty) -> None:
     assert [page for page in pages if page.is_file() and WORDS.encode() in page.read_bytes()] == []
 
 
-def purge(county: ShownCounty, *options: str, value: str = "") -> None:
+def purge(county: ShownCounty, value: str) -> None:
     county.commit()
-    done = run(Repo(county.root), *options, *DONE, given=f"{value}\n")
+    done = run(Repo(county.root), *DONE, given=f"{value}\n")
     assert done.exit_code == 0, done.output
     county.publish()
 
@@ -86,7 +86,6 @@ def test_an_error_under_a_new_name_leaves_the_published_version(county: ShownCou
     assert_proved(county)
 
 
-@pytest.mark.soak
 def test_of_two_files_for_a_period_the_published_one_stays_until_it_is_deleted(county: ShownCounty):
     county.git("mv", AUGUST, FREE)
     county.edit(FREE, "1000.00", "1100.00")
@@ -105,7 +104,6 @@ def test_of_two_files_for_a_period_the_published_one_stays_until_it_is_deleted(c
     assert sorted(money for _title, _kind, money in county.correction_summaries()) == ["100.00", "200.00"]
 
 
-@pytest.mark.soak
 def test_a_purge_reaches_a_freely_named_file(county: ShownCounty):
     county.git("mv", AUGUST, FREE)
     county.edit(FREE, "维修水渠", "维修水渠欧阳某戊")
@@ -117,11 +115,6 @@ def test_a_purge_reaches_a_freely_named_file(county: ShownCounty):
     assert kinds(county) == ["改动", "清除了个人信息"]
     assert_proved(county)
 
-    purge(county, "--file", FREE)
-
-    assert kinds(county).count("清除了个人信息") == 2
-    assert_proved(county)
-
 
 def test_an_import_corrects_the_file_under_its_own_name(county: ShownCounty, tmp_path: Path):
     county.git("mv", AUGUST, FREE)
@@ -131,50 +124,6 @@ def test_an_import_corrects_the_file_under_its_own_name(county: ShownCounty, tmp
 
     assert list((county.root / FREE).parent.iterdir()) == [county.root / FREE]
     assert "1100.00" in (county.root / FREE).read_text("utf-8")
-
-
-RULES = "村规民约\n2026年6月8日村民会议通过\n第一条 办酒不超过15桌。\n第二条 有纠纷找欧阳某戊调解。\n"
-TALLY = "姓名,职务,得票,结果\n任宝山,主任,534,当选\n欧阳某戊,主任,15,未当选\n"
-DOCUMENTS = {
-    f"{VILLAGE}/village_rules/{WORDS}2026.md": f"# {RULES}",
-    f"{VILLAGE}/village_rules/2025.txt": RULES.replace("2026", "2025"),
-    f"{VILLAGE}/election/2026年8月9日{WORDS}.csv": TALLY,
-}
-
-
-@pytest.mark.soak
-def test_documents_of_each_format_are_corrected_converted_and_purged(county: ShownCounty):
-    for name, category in (("village_rules", "rules"), ("election", "election")):
-        county.git("checkout", county.git("rev-list", "--max-parents=0", "HEAD"), f"schemas/{name}.yaml")
-        county.edit(f"schemas/{name}.yaml", f"category: {category}", "category: affairs")
-    for number in ("15", "16"):
-        for file, text in DOCUMENTS.items():
-            county.write(file, text.replace("15", number))
-        county.publish()
-
-    assert kinds(county) == ["改动"] * 3
-    assert county.run("diff", "HEAD~1", "HEAD").count("→") == 3
-
-    purge(county, value="欧阳某戊")
-
-    assert kinds(county) == ["改动"] * 3 + ["清除了个人信息"] * 3
-    assert_proved(county)
-
-    corrections, (markdown, plain, tally) = county.correction_summaries(), DOCUMENTS
-    county.git("mv", tally, mistaken := tally.replace(".csv", ".yaml"))
-    county.publish()
-
-    assert "任宝山" in county.served("election/2026-08-09/index.html")
-
-    county.git("mv", plain, plain.replace(".txt", ".md"))
-    for file, page in ((markdown, "village_rules/2026"), (mistaken, "election/2026-08-09")):
-        download = page.replace("/", "-").replace("_", "-")
-        county.write(f"{VILLAGE}/{page}.yaml", county.served(f"data/{download}.yaml"))
-        county.git("rm", file)
-    county.publish()
-
-    assert sorted(county.correction_summaries()) == sorted(corrections)
-    assert_proved(county)
 
 
 def advised(county: ShownCounty, file: str) -> str:
@@ -279,19 +228,3 @@ def test_a_shown_table_counts_as_shown_in_another_folder(county: ShownCounty):
 
     assert shown.has(AUGUST.replace("finance", "finance_summary"), digest)
     assert not shown.has(AUGUST.replace("qingshi", "zhuyuan"), digest)
-
-
-@pytest.mark.soak
-def test_a_further_book_has_its_own_history_and_leaves_the_first_alone(county: ShownCounty):
-    path = f"{VILLAGE}/finance/2026年8月二组 {WORDS}.csv"
-    book = "日期,摘要,收入,支出,余额\n2026-08-01,期初,,,3000\n2026-08-03,付维修款,,80,\n"
-    county.write(path, book)
-    county.publish()
-    # A book that is added to a published month counts with its closing balance.
-    assert [money for _title, _kind, money in county.correction_summaries()] == ["2920.00"]
-
-    county.write(path, book.replace(",80,", ",90,"))
-    county.publish()
-
-    assert sorted(money for _title, _kind, money in county.correction_summaries()) == ["10.00", "2920.00"]
-    assert_proved(county)

@@ -53,7 +53,6 @@ def test_a_merge_that_puts_an_old_version_back_is_by_its_pusher(tmp_path: Path, 
     assert authors_by_path(repo.root, old, new, [Push(old, new, "c2")]) == {"a.csv": {"account:c2"}}
 
 
-@pytest.mark.soak
 def test_a_key_that_only_fixes_a_version_which_was_held_back_is_not_named(county: ShownCounty):
     key, signed = key_at(county.root.parent / "key")
     county.write("site_config/allowed_signers", f"admin {key}")

@@ -38,7 +38,6 @@ def errors(county: ShownCounty) -> list[dict[str, str]]:
     return [finding for finding in findings if finding["severity"] == "error"]
 
 
-@pytest.mark.soak
 def test_a_published_mistake_is_a_note_and_no_correction_until_the_file_changes(county: ShownCounty):
     for stem, (text, _amount) in MISTAKEN.items():
         county.write(f"{VILLAGE}/finance/{stem}.csv", text)

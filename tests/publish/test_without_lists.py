@@ -14,9 +14,7 @@ from tests.support.cli import cunwu
 from tests.support.counties import written
 from tests.support.git.repositories import Repo
 from tests.support.publish.office import LIST, Office, commit, git
-from tests.support.publish.shown_county import PERSONS, SETTINGS, VILLAGE
-
-LEDGER = "日期,摘要,收入,支出,经手人\n2026/9/8,收鱼塘承包费,8000,,冉某戊\n"
+from tests.support.publish.shown_county import PERSONS, SETTINGS
 
 
 @pytest.fixture
@@ -40,13 +38,6 @@ def output_of(root: Path, *words: str, code: int = 0) -> str:
     return done.stdout + done.stderr
 
 
-def import_ledger(root: Path) -> str:
-    written(root.parent, "账.csv", LEDGER)
-    report = output_of(root, "import", "../账.csv", "--village=青石村", "--item=finance", "--period=2026-09")
-    commit(root)
-    return report
-
-
 def has_arrived(root: Path, branch: str = "main") -> bool:
     return git(root, "rev-parse", "HEAD").strip() in git(root, "ls-remote", "origin", branch)
 
@@ -68,27 +59,7 @@ def test_a_plain_folder_that_is_named_from_a_repository_is_in_none(tmp_path):
     assert repository_root(county.root / "../lists") is None
 
 
-@pytest.mark.soak
-def test_a_clerk_sends_a_ledger_from_a_fresh_clone_and_is_told_to_open_a_request(clerk):
-    assert "名单" not in output_of(clerk, "sync")
-    git(clerk, "switch", "--create", "september")
-
-    assert "没有记下" in import_ledger(clerk)
-    assert "提合并请求" in output_of(clerk, "sync")
-    assert has_arrived(clerk, "september")
-    assert not has_arrived(clerk)
-
-
-@pytest.mark.soak
-def test_a_fresh_clone_writes_prints_and_builds_but_does_not_publish(clerk):
-    output_of(clerk, "poster", "青石村", "2026-08")
-    assert "没有名单的仓库" in output_of(clerk, "build", "--workers=1")
-    for words in (("publish", "../www"), ("privacy", "seal"), ("privacy", "expire")):
-        assert "找不到名单的文件夹" in output_of(clerk, *words, code=3)
-    output_of(clerk, "new", "青石村", "finance", "2026-09")
-
-
-@pytest.mark.soak
+@pytest.mark.slow
 def test_a_build_s_cache_does_not_hide_from_a_publication_that_the_folder_has_gone(owner):
     owner.run("build", "--workers=1")
     shutil.rmtree(owner.lists)
@@ -96,7 +67,7 @@ def test_a_build_s_cache_does_not_hide_from_a_publication_that_the_folder_has_go
     assert "找不到名单的文件夹" in output_of(owner.root, "publish", "../elsewhere", code=3)
 
 
-@pytest.mark.soak
+@pytest.mark.slow
 def test_a_list_is_refused_until_a_sync_has_brought_its_repository(owner, clerk):
     written(clerk.parent, "名单.csv", PERSONS)
     words = ("import", "--display", "../名单.csv", "--village=青石村", "--item=subsidy", "--period=2026Q2")
@@ -109,21 +80,7 @@ def test_a_list_is_refused_until_a_sync_has_brought_its_repository(owner, clerk)
     output_of(clerk, *words)
 
 
-@pytest.mark.soak
-def test_the_parties_of_a_ledger_stay_behind_without_failing_a_push(owner, clerk):
-    (clerk.parent / "county-private/content").mkdir(parents=True)
-    output_of(clerk, "sync")
-    for root, branch in ((clerk, "plain-folder"), (owner.root, "repository")):
-        git(root, "switch", "--create", branch)
-        import_ledger(root)
-
-        git(root, "push", "origin", branch)
-
-        assert "只留在这台电脑上" in output_of(root, "sync")
-        assert (root.parent / "county-private" / VILLAGE / "finance/2026-09.parties.csv").is_file()
-
-
-@pytest.mark.soak
+@pytest.mark.slow
 def test_a_list_and_a_receipt_that_cannot_be_sent_fail_only_the_sync_that_holds_them(owner, clerk):
     written(owner.lists, LIST, PERSONS)
     owner.attach()

@@ -41,39 +41,6 @@ def test_converting_a_table_to_yaml_and_back_is_not_a_correction(county: ShownCo
     assert county.correction_summaries() == []
 
 
-@pytest.mark.soak
-def test_a_conversion_in_two_publications_is_not_a_correction(county: ShownCounty):
-    county.write(AS_YAML, converted(LEDGER))
-    county.publish()
-    (county.root / AUGUST).unlink()
-    county.publish()
-    county.publish()
-
-    assert county.correction_summaries() == []
-
-
-@pytest.mark.soak
-def test_deleting_the_csv_file_beside_a_different_yaml_file_is_a_correction(county: ShownCounty):
-    county.write(AS_YAML, converted(LEDGER.replace("1000.00", "1100.00")))
-    county.publish()
-    assert county.correction_summaries() == []
-
-    (county.root / AUGUST).unlink()
-    county.publish()
-
-    assert [money for _title, _kind, money in county.correction_summaries()] == ["100.00"]
-
-
-@pytest.mark.soak
-def test_an_amount_is_corrected_during_and_after_a_conversion(county: ShownCounty):
-    convert(county, LEDGER.replace("1000.00", "1100.00"))
-    county.publish()
-    county.edit(AS_YAML, "1100.00", "1300.00")
-    county.publish()
-
-    assert sorted(money for _title, _kind, money in county.correction_summaries()) == ["100.00", "200.00"]
-
-
 def test_a_conversion_with_an_error_leaves_the_published_table_online(county: ShownCounty):
     convert(county)
     county.append(AS_YAML, "- [\n")

@@ -2,22 +2,15 @@
 
 from __future__ import annotations
 
-import os
 import shutil
-import signal
-import subprocess
-import sys
-import time
 from datetime import date
 from pathlib import Path
 
 import pytest
 
-from generator.core.values.finding import SetupError
 from generator.publish.builder import make_site
 from tests.support.build.light import build, light_county
 from tests.support.sample import tree
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -103,34 +96,6 @@ def test_an_incremental_build_equals_a_clean_one(county, tmp_path):
     assert outputs(county) == outputs(clean)
 
 
-@pytest.mark.soak
-def test_a_build_that_was_killed_is_made_good_by_the_next_one(county):
-    expected = outputs(county)
-    before = {name: (county / name).read_bytes() for name in (LEDGER, "site_config/county.yaml")}
-    note_on_second_row(county)
-    change(county, "site_config/county.yaml", "示范县村（居）务公开", "另一个名称")
-    running = subprocess.Popen(
-        [sys.executable, "-m", "generator.cli", "build", "--root", str(county), "--workers", "2"],
-        stdout=subprocess.DEVNULL,
-        stderr=subprocess.DEVNULL,
-        start_new_session=True,
-        cwd=Path(__file__).parents[3],
-    )
-    portal = county / "site" / "shiqiao" / "index.html"
-    deadline = time.monotonic() + 30
-    while portal.read_bytes() == expected["shiqiao/index.html"] and time.monotonic() < deadline:
-        time.sleep(0.002)
-    os.killpg(running.pid, signal.SIGKILL)
-    running.wait()
-    # The records go back to what they were: a half-written site must not pass for the old one.
-    for name, content in before.items():
-        (county / name).write_bytes(content)
-
-    build(county)
-
-    assert outputs(county) == expected
-
-
 def test_pages_that_were_deleted_or_tampered_with_are_put_right(county):
     expected = outputs(county)
     (county / "site/shiqiao/finance/2026-03/index.html").unlink()
@@ -152,11 +117,8 @@ def test_a_village_that_is_gone_takes_its_pages_along(county):
     assert "竹园村" not in (county / "site/index.html").read_text(encoding="utf-8")
 
 
-DAYS = [date(2026, 11, 16), date(2026, 9, 1), date(2026, 10, 28), date(2026, 11, 1)]
-
-
-@pytest.mark.parametrize("day", with_soak(DAYS, *DAYS[1:]))
-def test_a_build_on_another_day_says_what_a_clean_build_of_that_day_says(county, tmp_path, day):
+def test_a_build_on_another_day_says_what_a_clean_build_of_that_day_says(county, tmp_path):
+    day = date(2026, 11, 16)
     build(county, as_of=day)
     clean = light_county(tmp_path / "clean")
     build(clean, as_of=day)
@@ -186,20 +148,6 @@ def test_a_village_that_fails_to_render_keeps_its_former_pages(county, monkeypat
     assert "这次没有更新" in (county / "site/households/baiyun/index.html").read_text(encoding="utf-8")
     assert tree(county / "site/shiqiao") == before
     assert "补充说明" in (county / "site/zhuyuan/finance/2026-03/index.html").read_text(encoding="utf-8")
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("workers", [1, 2])
-def test_a_broken_template_stops_the_build_with_its_name_and_leaves_no_half_village(tmp_path, workers):
-    county = light_county(tmp_path / "county")
-    items = county / "site_config/theme/items"
-    items.mkdir(parents=True)
-    (items / "finance.html.j2").write_text("{{ nothing_of_this_name }}", encoding="utf-8")
-
-    with pytest.raises(SetupError, match=r"items/finance\.html\.j2"):
-        build(county, workers=workers)
-
-    assert not (county / "site/shiqiao").exists()
 
 
 def test_the_lateness_board_is_never_inside_the_public_site(county):

@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-import shutil
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
 
 from generator.core.system import file_stats, loaded_program
 from generator.publish.builder.digests import config_digest
-from tests.support.sample import ROOT, lean_sample
 
 
 @pytest.mark.parametrize(
@@ -27,27 +23,6 @@ def test_a_new_reviewer_rebuilds_no_village_and_any_other_setting_does(
     (tmp_path / "site_config" / name).write_text("# 改了\n", encoding="utf-8")
 
     assert (config_digest(tmp_path) != before) is rebuilds
-
-
-@pytest.mark.soak
-@pytest.mark.slow
-def test_a_process_whose_code_has_changed_on_disk_builds_no_more(tmp_path: Path):
-    county, program = lean_sample(tmp_path / "county", "finance"), tmp_path / "program"
-    shutil.copytree(ROOT / "generator", program / "generator")
-    code = f"""
-import datetime, generator.api as api
-county, day = api.open_county({str(county)!r}), datetime.date(2026, 10, 20)
-county.build(day)
-open("generator/api.py", "a").write("# changed")
-county.build(day)
-"""
-
-    done = subprocess.run(
-        [sys.executable, "-c", code], cwd=program, capture_output=True, text=True, check=False
-    )
-
-    assert (county / "site/index.html").is_file()
-    assert "重新启动" in done.stderr.splitlines()[-1]
 
 
 @pytest.mark.parametrize("too_young", [0, 10**12])

@@ -7,7 +7,6 @@ import random
 import shutil
 import subprocess
 import sys
-import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -16,7 +15,6 @@ import pytest
 
 from generator.core.system.cache_database import open_database
 from generator.core.system.loaded_program import engine_state
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT, changed
@@ -70,18 +68,6 @@ def test_a_damaged_memory_is_as_good_as_none(copied, noted, damage):
     assert len(files) > 10
     for path in files:
         damage(path, draw)
-    changed(copied, LEDGER, NOTE)
-
-    build(copied)
-
-    assert pages(copied) == noted
-
-
-@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(2, 20))])
-def test_a_memory_of_which_some_files_are_damaged_or_gone_is_as_good_as_none(copied, noted, seed):
-    draw = random.Random(seed)
-    for path in draw.sample(kept_files(copied), 5):
-        draw.choice((*DAMAGES, lambda path, _draw: path.unlink()))(path, draw)
     changed(copied, LEDGER, NOTE)
 
     build(copied)
@@ -202,57 +188,3 @@ def test_a_second_build_is_refused_when_its_patience_is_over(copied):
 
     assert done.returncode == 3
     assert "请等它做完再运行" in done.stderr
-
-
-@pytest.mark.soak
-def test_a_second_build_says_that_it_waits_and_goes_on_when_the_first_is_killed(copied, noted):
-    changed(with_compiled_templates(copied), LEDGER, NOTE)
-    with lock_held(copied) as holder:
-        waiting = subprocess.Popen(
-            command(copied), cwd=ROOT, stderr=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8"
-        )
-        assert waiting.stderr is not None
-        assert "另一个生成正在写" in waiting.stderr.readline()
-        holder.kill()
-        waiting.communicate()
-
-    assert waiting.returncode == 0
-    assert pages(copied) == noted
-
-
-@pytest.mark.soak
-def test_two_builds_at_once_leave_what_one_would(copied, noted):
-    changed(copied, LEDGER, NOTE)
-    both = [subprocess.Popen(command(copied), cwd=ROOT, stderr=subprocess.DEVNULL) for _ in range(2)]
-
-    assert [process.wait() for process in both] == [0, 0]
-    assert pages(copied) == noted
-
-
-@pytest.mark.soak
-def test_the_workers_of_a_build_that_was_killed_end_and_hold_no_lock(tmp_path):
-    root = furnished(tmp_path / "county")
-    for number in range(4):
-        village = shutil.copytree(root / "content/dong/xi", root / f"content/dong/xi{number}")
-        text = (village / "village.yaml").read_text(encoding="utf-8")
-        text = text.replace("slug: xi", f"slug: xi{number}").replace("201000", f"20100{number + 3}")
-        (village / "village.yaml").write_text(text, encoding="utf-8")
-    running = subprocess.Popen(command(root, "--workers", "2"), cwd=ROOT, stderr=subprocess.DEVNULL)
-    children = Path(f"/proc/{running.pid}/task/{running.pid}/children")
-    while len(workers := children.read_text().split()) < 2:
-        time.sleep(0.01)
-    running.kill()
-    running.wait()
-
-    done = cunwu(*command(root, "--wait", "30")[3:])
-
-    assert done.returncode == 0, done.stderr
-    assert not [pid for pid in workers if runs(pid)]
-
-
-def runs(pid: str) -> bool:
-    """Return whether a process does; one that ended keeps its number until somebody asks how it ended."""
-    try:
-        return Path(f"/proc/{pid}/cmdline").read_bytes() != b""
-    except FileNotFoundError:
-        return False

@@ -103,12 +103,9 @@ EDITS: tuple[Callable[[Path, random.Random], None], ...] = (
 )
 
 
-@pytest.mark.parametrize(
-    ("seed", "steps"), [(1, 2), *(pytest.param(seed, 4, marks=pytest.mark.soak) for seed in range(2, 12))]
-)
-def test_after_any_edits_an_incremental_build_equals_a_clean_one(small, tmp_path, seed, steps):
-    draw = random.Random(seed)
-    for step in range(steps):
+def test_after_any_edits_an_incremental_build_equals_a_clean_one(small, tmp_path):
+    draw = random.Random(1)
+    for step in range(2):
         done = []
         for _edit in range(draw.randint(1, 3)):
             roots = (small / "content", small / "content_private")

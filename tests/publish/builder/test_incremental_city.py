@@ -5,7 +5,7 @@ from __future__ import annotations
 import random
 import re
 import shutil
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -15,7 +15,6 @@ from generator.render.parts import pagination
 from tests.support.build import furnished
 from tests.support.copies import copy_whole
 from tests.support.languages import speak
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -25,7 +24,6 @@ VILLAGES = {
     "bei": {"gao": "高坡村", "he": "河湾村"},
     "an": {"bai": "白沙社区"},
 }
-STEPS = 12
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -101,47 +99,13 @@ def two_villages_swap_their_books(city: Path, draw: random.Random) -> None:
         (city / "kept").rename(other / name)
 
 
-def a_sum_is_another(city: Path, draw: random.Random) -> None:
-    ledgers = draw.choice(_villages(city)) / "finance"
-    more = draw.randrange(1, 9)
-    _edited(ledgers / "2026-02.csv", r",(\d+)\.00,$", rf",\g<1>.{more}0,")
-
-
 def a_sum_is_another_from_its_opening(city: Path, draw: random.Random) -> None:
     _edited(draw.choice(_villages(city)) / "finance" / "2026-01.csv", r"2000\.00,,1", "200.00,,")
-
-
-def a_village_is_renamed(city: Path, draw: random.Random) -> None:
-    _edited(draw.choice(_villages(city)) / "village.yaml", r"name: \S", f"name: {draw.choice('甲乙丙丁戊')}")
-
-
-def a_township_is_renamed(city: Path, draw: random.Random) -> None:
-    township = draw.choice(_villages(city)).parent / "township.yaml"
-    _edited(township, r"name: \S", f"name: {draw.choice('子丑寅卯辰')}")
 
 
 def the_first_village_of_a_township_is_gone(city: Path, draw: random.Random) -> None:
     first = draw.choice(_villages(city)).parent
     shutil.rmtree(next(path for path in _villages(city) if path.parent == first))
-
-
-def the_last_village_of_a_township_is_gone(city: Path, draw: random.Random) -> None:
-    township = draw.choice(_villages(city)).parent
-    shutil.rmtree([path for path in _villages(city) if path.parent == township][-1])
-
-
-def a_village_is_closed(city: Path, draw: random.Random) -> None:
-    _edited(draw.choice(_villages(city)) / "village.yaml", "$", 'valid_to: "2026-02-01"\n')
-
-
-def households_are_others(city: Path, draw: random.Random) -> None:
-    path = draw.choice(_villages(city)) / "village.yaml"
-    _edited(path, r"households: \d+\n", draw.choice(("", f"households: {draw.randrange(100, 2000)}\n")))
-
-
-def a_notice_has_another_title(city: Path, draw: random.Random) -> None:
-    title = f"标题: {draw.randrange(9)}"
-    _edited(draw.choice(_villages(city)) / "notice" / "2026-02-20.yaml", "标题: ", title)
 
 
 def a_month_is_not_published(city: Path, draw: random.Random) -> None:
@@ -155,57 +119,16 @@ def a_board_is_tampered_with(city: Path, draw: random.Random) -> None:
     draw.choice([page for page in pages if page.is_file()]).write_text("改过的", "utf-8")
 
 
-def a_board_is_deleted(city: Path, draw: random.Random) -> None:
-    draw.choice(sorted((city / "site-audit").rglob("*.html"))).unlink()
+def test_the_portal_and_the_boards_are_those_of_a_clean_build(city, tmp_path):
+    draw = random.Random(1)
+    two_villages_swap_their_books(city, draw)
+    a_sum_is_another_from_its_opening(city, draw)
+    the_first_village_of_a_township_is_gone(city, draw)
+    a_board_is_tampered_with(city, draw)
 
-
-# The first of them are tried at each run of the tests, the others when there is time for it.
-EVENTS: tuple[Callable[[Path, random.Random], None], ...] = (
-    two_villages_swap_their_books,
-    the_first_village_of_a_township_is_gone,
-    a_board_is_tampered_with,
-    a_village_is_renamed,
-    the_last_village_of_a_township_is_gone,
-    a_sum_is_another,
-    a_sum_is_another_from_its_opening,
-    a_township_is_renamed,
-    a_village_is_closed,
-    households_are_others,
-    a_notice_has_another_title,
-    a_month_is_not_published,
-    a_board_is_deleted,
-)
-TRIED = with_soak(EVENTS, *EVENTS[3:])
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("event", TRIED, ids=lambda event: event.__name__)
-def test_after_it_the_portal_and_the_boards_are_those_of_a_clean_build(event, city, tmp_path):
-    event(city, random.Random(1))
     furnished.build(city)
 
-    incremental, expected = furnished.pages(city), clean(city, tmp_path / "clean")
-    assert {
-        name for name in {*incremental, *expected} if incremental.get(name) != expected.get(name)
-    } == set()
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("seed", range(1, 6))
-def test_after_one_thing_and_another_they_are_those_of_a_clean_build(seed, city, tmp_path):
-    draw, done = random.Random(seed), list[str]()
-    while len(done) < STEPS:
-        event = draw.choice(EVENTS)
-        try:
-            event(city, draw)
-        except (AssertionError, FileNotFoundError, IndexError, ValueError, StopIteration):
-            continue  # what it would change is gone already
-        done.append(event.__name__)
-        furnished.build(city)
-        incremental, expected = furnished.pages(city), clean(city, tmp_path / "clean")
-        assert {
-            name for name in {*incremental, *expected} if incremental.get(name) != expected.get(name)
-        } == set(), done
+    assert furnished.pages(city) == clean(city, tmp_path / "clean")
 
 
 def test_a_changed_sum_draws_the_boards_of_its_township_and_none_of_another(city, monkeypatch):

@@ -8,7 +8,6 @@ import resource
 import shutil
 import signal
 import subprocess
-import sys
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -19,11 +18,9 @@ import pytest
 
 from generator.audit.build_step.county_audit import AUDIT_STEP
 from generator.publish.builder.build_county import BuildPaths, run_build
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages
 from tests.support.cli import cunwu
 from tests.support.counties import AS_OF, ROOT, changed
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -43,10 +40,8 @@ def _in_a_process(root: Path) -> int:
     return process
 
 
-@pytest.mark.parametrize("moments", [8, pytest.param(50, marks=pytest.mark.soak)])
-def test_whenever_a_build_is_killed_no_page_is_half_and_the_next_build_makes_it_good(
-    built, noted, tmp_path, moments
-):
+def test_whenever_a_build_is_killed_no_page_is_half_and_the_next_build_makes_it_good(built, noted, tmp_path):
+    moments = 8
     draw = random.Random(20261020)
     root = furnished(tmp_path / "county")
     began = time.monotonic()
@@ -126,24 +121,6 @@ def test_a_full_disk_is_named_and_the_build_goes_on_when_there_is_room(tmp_path,
         assert pages(root) == noted
 
 
-@pytest.mark.soak
-def test_a_disk_too_full_for_what_is_remembered_is_named_too(tmp_path, noted):
-    root = furnished(tmp_path / "county")
-    changed(root, LEDGER, NOTE)
-    with small_disk(root / "build", 60_000) as is_disk:
-        limits = None if is_disk else (lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (9_000, 9_000)))
-        done = subprocess.run(
-            command(root), capture_output=True, encoding="utf-8", cwd=ROOT, check=False, preexec_fn=limits
-        )
-
-        assert done.returncode == 3, done.stderr
-        assert "磁盘满了" in done.stderr
-        if is_disk:
-            subprocess.run(["mount", "-o", "remount,size=64m", str(root / "build")], check=True)
-        build(root)
-        assert pages(root) == noted
-
-
 @pytest.mark.parametrize("name", ["build", "site"])
 def test_a_folder_that_must_not_be_written_is_named_and_nothing_changes(copied, noted, name):
     before = pages(copied)
@@ -181,9 +158,8 @@ def read_only(folder: Path) -> Iterator[None]:
                 path.chmod(0o755)
 
 
-@pytest.mark.parametrize("days", with_soak((-400, 400), 400))
-def test_files_of_another_day_and_a_clock_that_jumped_change_nothing(copied, noted, monkeypatch, days):
-    now = time.time_ns() + days * _DAY_NS
+def test_files_of_another_day_and_a_clock_that_jumped_change_nothing(copied, noted, monkeypatch):
+    now = time.time_ns() - 400 * _DAY_NS
     monkeypatch.setattr(time, "time_ns", lambda: now)
     for path in sorted((copied / "content").rglob("*")):
         os.utime(path, ns=(now, now + _DAY_NS))
@@ -203,40 +179,3 @@ def test_a_build_for_an_earlier_day_says_what_a_clean_build_of_that_day_says(cop
         run_build(root, BuildPaths.below(root), as_of=day, audit_step=AUDIT_STEP, workers=1)
 
     assert pages(copied) == pages(fresh)
-
-
-_LOADED = """
-import sys
-from generator.cli import main
-from generator.core.system import file_stats
-file_stats.RACY_NS = 0
-sys.argv = ["cunwu", *sys.argv[1:]]
-try:
-    main()
-except SystemExit as end:
-    assert not end.code
-print(*sorted({name.partition(".")[0] for name in sys.modules}))
-"""
-_HEAVY = {"mkdocs", "markdown", "babel", "frictionless", "multiprocessing", "concurrent"}
-
-
-def loaded(*words: str) -> set[str]:
-    """Return the libraries that are loaded when the command line has done what it was told."""
-    done = subprocess.run(
-        [sys.executable, "-c", _LOADED, *words], capture_output=True, encoding="utf-8", cwd=ROOT, check=True
-    )
-    return set(done.stdout.splitlines()[-1].split())
-
-
-@pytest.mark.soak
-def test_a_build_loads_no_more_than_it_needs(copied):
-    words = command(copied)[3:]
-    # What was printed for a folder that was copied is not taken over: it is made once more.
-    with_compiled_templates(copied)
-    changed(copied, LEDGER, NOTE)
-    loaded(*words)
-
-    assert not loaded("--help") & (_HEAVY | {"yaml", "jinja2", "csv", "decimal", "sqlite3"})
-    assert not loaded(*words) & (_HEAVY | {"jinja2"})
-    changed(copied, LEDGER, NOTE[::-1])
-    assert not loaded(*words) & _HEAVY

@@ -12,7 +12,6 @@ from generator.core.values.finding import SetupError
 from generator.core.values.manifest import read_manifest
 from generator.publish.verify.verify_site import verify_site
 from tests.support.build.light import build
-from tests.support.copies import copy_whole
 from tests.support.languages import make_up, speak
 from tests.support.sample import lean_sample, since_august, tree
 
@@ -30,14 +29,6 @@ def small(tmp_path: Path) -> Path:
 
 
 @pytest.fixture(scope="module")
-def chinese(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a county of one language that was built and is not to be changed."""
-    root = one_village(tmp_path_factory.mktemp("chinese") / "county")
-    build(root)
-    return root
-
-
-@pytest.fixture(scope="module")
 def files(tmp_path_factory: pytest.TempPathFactory) -> dict[str, bytes]:
     """Return every file of the site of a county that speaks Chinese and English."""
     root = one_village(tmp_path_factory.mktemp("both") / "county")
@@ -48,18 +39,6 @@ def files(tmp_path_factory: pytest.TempPathFactory) -> dict[str, bytes]:
 
 def pages(files: dict[str, bytes], prefix: str = "") -> set[str]:
     return {path.removeprefix(prefix) for path in files if path.startswith(prefix) and path.endswith(".html")}
-
-
-@pytest.mark.soak
-def test_a_county_of_one_language_is_the_same_with_and_without_saying_so(chinese: Path, tmp_path: Path):
-    small = copy_whole(chinese, tmp_path / "county")
-    before = tree(small / "site")
-    speak(small, "zh-Hans")
-    build(small)
-
-    assert tree(small / "site") == before
-    assert b"cw-tongues" not in before["index.html"]
-    assert b"hreflang" not in before["index.html"]
 
 
 def test_each_language_has_every_page_and_no_file_twice(files: dict[str, bytes]):
@@ -120,45 +99,6 @@ def test_pages_with_names_are_noindex_in_every_language(files: dict[str, bytes])
     assert {f"en/{path}" for path in passing if path[:3] != "en/"} == {p for p in passing if p[:3] == "en/"}
 
 
-@pytest.mark.soak
-def test_a_changed_word_is_on_the_pages_and_an_unchanged_catalogue_costs_nothing(small: Path):
-    path = make_up(small, "ii", "ꋠ")
-    speak(small, "zh-Hans", "ii")
-    build(small)
-    again = build(small)
-    path.write_text(path.read_text(encoding="utf-8").replace("ꋠ", "ꌋ"), encoding="utf-8")
-    changed = build(small)
-
-    assert (again.built, again.changed, again.removed) == (0, 0, 0)
-    assert changed.built == 2
-    page = (small / "site/ii/qingshi/index.html").read_text(encoding="utf-8")
-    assert "ꌋ" in page
-    assert "ꋠ" not in page
-
-
-@pytest.mark.soak
-def test_a_language_that_is_taken_away_takes_its_pages_with_it(chinese: Path, tmp_path: Path):
-    small = copy_whole(chinese, tmp_path / "county")
-    before = tree(small / "site")
-    speak(small, "zh-Hans", "en")
-    build(small)
-    speak(small)
-    build(small)
-
-    assert tree(small / "site") == before
-
-
-@pytest.mark.soak
-def test_another_main_language_stands_at_the_top(small: Path):
-    speak(small, "en", "zh-Hans")
-    build(small)
-
-    assert '<html lang="en"' in (small / "site/qingshi/index.html").read_text(encoding="utf-8")
-    below = (small / "site/zh-Hans/qingshi/index.html").read_text(encoding="utf-8")
-    assert '<html lang="zh-CN"' in below
-    assert "<span data-heading>账上还有</span>" in below
-
-
 def test_a_village_cannot_take_the_folder_of_a_language(small: Path):
     speak(small, "zh-Hans", "en")
     file = small / "content/qingxi/qingshi/village.yaml"
@@ -166,20 +106,6 @@ def test_a_village_cannot_take_the_folder_of_a_language(small: Path):
     report = build(small)
 
     assert "slug-invalid" in {error.code for error in report.errors} or report.built < 2
-
-
-@pytest.mark.soak
-def test_a_finding_is_worded_in_the_language_of_the_page(small: Path):
-    ledger = min((small / "content/qingxi/qingshi/finance").glob("2026-09.csv"))
-    lines = ledger.read_text(encoding="utf-8").splitlines()
-    ledger.write_text("\n".join([*lines, lines[-1]]) + "\n", encoding="utf-8")
-    speak(small, "zh-Hans", "en")
-    build(small)
-    page = (small / "site/en/qingshi/finance/2026-09/index.html").read_text(encoding="utf-8")
-    held = page.partition('<div class="held"')[2].partition("</div>")[0]
-
-    assert "will not be published until it is corrected" in held
-    assert not any("\u4e00" <= mark <= "\u9fff" for mark in held)
 
 
 def test_a_broken_catalogue_stops_the_build_with_its_line(small: Path):

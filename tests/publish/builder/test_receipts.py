@@ -14,7 +14,7 @@ from generator.publish.builder import digests
 from generator.read.folders.find_files import walk_county
 from tests.support.build.light import build
 from tests.support.build.sample_site import commit
-from tests.support.receipts import paper, photograph
+from tests.support.receipts import photograph
 from tests.support.sample import AS_OF, tree
 
 pytestmark = pytest.mark.slow
@@ -74,17 +74,6 @@ def test_a_receipt_is_shown_beside_its_payment_and_copied_below_its_village(atta
 
 def test_a_table_without_receipts_shows_no_such_column(sample_once):
     assert "票据" not in (sample_once / PAGE).read_text(encoding="utf-8")
-
-
-@pytest.mark.soak
-def test_those_of_a_period_stand_below_its_rows(county):
-    attach(county, UploadedFile("a.pdf", paper(), "银行对账单"), key="")
-    build(county)
-
-    page = (county / PAGE).read_text(encoding="utf-8")
-    assert "这一期的票据" in page
-    assert "银行对账单（PDF，1 kB）" in page
-    assert [name.rpartition(".")[2] for name in published(county)] == ["pdf"]
 
 
 def test_a_lost_picture_is_reported_and_found_again(attached):

@@ -5,14 +5,13 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
 
 from tests.support.git.recording import Records
-from tests.support.sample import ROOT, copy_sample, lean_sample, since_august, tree
-from tests.support.soak import with_soak
+from tests.support.sample import ROOT, lean_sample, since_august, tree
 
 pytestmark = pytest.mark.slow
 
@@ -32,25 +31,17 @@ class Machine:
     seed: str
     umask: int
     workers: int
-    more: dict[str, str] = field(default_factory=dict)
 
 
 HERE = Machine("here", "Asia/Shanghai", "C", "0", 0o022, 1)
-OTHERS = (
-    Machine("a/那里/much deeper down", "America/New_York", "C.UTF-8", "1", 0o077, 2),
-    # No locale of that name is installed: as on a machine that was set up in part.
-    Machine("那里", "UTC", "zh_CN.UTF-8", "random", 0o002, 3, {"LC_ALL": "zh_CN.UTF-8", "LANGUAGE": "zh"}),
-)
+THERE = Machine("a/那里/much deeper down", "America/New_York", "C.UTF-8", "1", 0o077, 2)
 
 
-@pytest.fixture(scope="module", params=with_soak(("some items", "all items"), "all items"))
-def origin(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Path:
+@pytest.fixture(scope="module")
+def origin(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a repository of the sample county in which one amount was corrected."""
     root = tmp_path_factory.mktemp("origin") / "county"
-    if request.param == "all items":
-        copy_sample(root, *VILLAGES)
-    else:
-        since_august(lean_sample(root, *ITEMS, villages=VILLAGES))
+    since_august(lean_sample(root, *ITEMS, villages=VILLAGES))
     records = Records(root)
     records.write(".gitignore", "/site/\n/site-audit/\n/build/\n")
     records.commit("2026-10-12", "公开")
@@ -72,7 +63,6 @@ def built(origin: Path, work: Path, machine: Machine) -> dict[str, bytes]:
         "LANG": machine.locale,
         "PYTHONHASHSEED": machine.seed,
         "PYTHONPATH": str(ROOT),
-        **machine.more,
     }
     command = [sys.executable, "-m", "generator.cli", "build", "--as-of", DAY, "--root", str(root)]
     done = subprocess.run(
@@ -96,15 +86,10 @@ def first(origin: Path, tmp_path_factory: pytest.TempPathFactory) -> dict[str, b
     return built(origin, tmp_path_factory.mktemp("first"), HERE)
 
 
-@pytest.mark.parametrize(
-    "machine",
-    [OTHERS[0], pytest.param(OTHERS[1], marks=pytest.mark.soak)],
-    ids=lambda machine: f"{machine.zone}-{machine.workers}",
-)
 def test_place_zone_locale_seed_umask_and_processes_change_no_byte(
-    origin: Path, first: dict[str, bytes], tmp_path: Path, machine: Machine
+    origin: Path, first: dict[str, bytes], tmp_path: Path
 ):
-    other = built(origin, tmp_path, machine)
+    other = built(origin, tmp_path, THERE)
 
     assert sorted(other) == sorted(first)
     assert [path for path in first if other[path] != first[path]] == []

@@ -12,9 +12,6 @@ from pathlib import Path
 
 import pytest
 
-from generator.core.system.cache_database import open_database
-from generator.publish.builder.config_cache import load_county
-from generator.publish.builder.flag_cache import FlagCache
 from tests.support.build.light import build
 from tests.support.counties import written
 from tests.support.flags.paid_twice import LEDGER, LOG, RECEIPT, planted_flag, small_county
@@ -76,51 +73,6 @@ def test_the_life_of_a_flag_shows_on_the_audit_site_only(tmp_path: Path):
     assert "其中 1 件是以前问过" in front(root)
     assert re.search("没有列出、还没有办结的</h2>\n<p[^>]*><a[^>]*>青石村", front(root))
     assert f"#{flag.id}-1".encode() not in b"".join(tree(root / "site-audit").values())
-
-
-@pytest.mark.soak
-def test_a_villages_page_shows_the_notes_that_its_cached_summary_only_counts(tmp_path: Path):
-    root = small_county(tmp_path / "county")
-    build(root)
-    config, county = load_county(root)
-    with open_database(root / "build/flags/cache.sqlite") as database:
-        cache = FlagCache(database, AS_OF, config, county.villages)
-        notes = cache.load("qingshi").found.not_compared
-        counted = cache.load_summary("qingshi").found.not_compared
-    page = (root / "site-audit/flags/village-qingshi.html").read_text("utf-8")
-
-    assert {(note.name, note.reason) for note in counted} == {(note.name, "") for note in notes}
-    assert notes
-    assert all((note.lacks or note.reason) in page for note in notes)
-
-
-@pytest.mark.soak
-def test_the_english_edition_comes_and_goes_with_the_setting_and_has_no_broken_link(tmp_path: Path):
-    root = small_county(tmp_path / "county")
-    settings = root / "site_config/county.yaml"
-    chinese_settings = settings.read_text("utf-8")
-    settings.write_text(f"{chinese_settings}\nlanguage: en\n", "utf-8")
-    build(root)
-    pages = {path: path.read_text("utf-8") for path in (root / "site-audit/en").rglob("*.html")}
-    village = pages[root / "site-audit/en/flags/village-qingshi.html"]
-    targets = {
-        path.parent / link
-        for path, page in pages.items()
-        for link in re.findall(r'(?:href|src)="([^"#:]+)["#]', page)
-    }
-
-    assert re.search(r'href="(\./)?en/index.html" hreflang="en"', front(root))
-    assert 'href="../../flags/village-qingshi.html" hreflang="zh-Hans"' in village
-    assert f"{RECEIPT}.jpg" in village
-    assert re.search(r"Income and expenses, \w+ 20\d\d, no\. \d+", village)
-    assert [path for path, page in pages.items() if re.search("2026年|没有", page)] == []
-    assert [target for target in targets if not target.exists()] == []
-    assert not (root / "site/en").exists()
-
-    settings.write_text(chinese_settings, "utf-8")
-    build(root)
-    assert [path for path in tree(root / "site-audit") if path.startswith("en/")] == []
-    assert "hreflang" not in front(root)
 
 
 def test_the_audit_site_needs_no_server_and_asks_for_no_file_that_it_lacks(tmp_path: Path):

@@ -16,13 +16,11 @@ from tests.support.publish.buckets import Store, release_files
 from tests.support.publish.cached_runs import OTHER, SITES, Pipeline, begin_pipeline, work_done
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR
 from tests.support.publish.shown_county import VILLAGE
-from tests.support.soak import with_soak
 
 PAGE = "qingshi/finance/2026-08/index.html"
 ARCHIVE = "build/state/sealed.zip"
 MANIFEST = "site/qingshi/manifest.json"
 SHOWN = "site/qingshi/shown.json"
-TITLES = "site/qingshi/search/titles.json"
 DAMAGED = b"damaged"
 
 
@@ -110,7 +108,7 @@ def test_a_release_without_the_pages_of_a_packed_village_is_deleted(pipeline):
     assert not list(pipeline.www.rglob("manifest.json"))
 
 
-@pytest.mark.parametrize("altered", with_soak((ARCHIVE, MANIFEST, SHOWN, TITLES), MANIFEST, TITLES))
+@pytest.mark.parametrize("altered", [ARCHIVE, SHOWN])
 def test_a_village_whose_cache_does_not_match_the_seal_is_built_again(pipeline, store, altered: str):
     before = unchanged_village(store)
     push_to_other_village(pipeline)

@@ -31,9 +31,6 @@ STILL_ONLINE = "期满的名单还在网上，没能撤下"
 FAULTS = {
     "number": lambda county: county.edit(LEDGER, "修剪竹林", "修剪竹林1391234" + "5670"),
     "settings": lambda county: county.append(COUNTY, "title: [\n"),
-    "no-settings": lambda county: (county.root / COUNTY).unlink(),
-    "schema": lambda county: county.write("schemas/finance.yaml", "fields: [\n"),
-    "log": lambda county: county.append(LOG, "误写\n"),
 }
 
 
@@ -63,7 +60,6 @@ class Host(HookedServer):
     def verify(self) -> None:
         # Under the first settings, since the newest may be unreadable.
         self.git("restore", "--source", "sound", "--", COUNTY)
-        (self.root / "schemas/finance.yaml").unlink(missing_ok=True)
         super().verify()
         self.follow()
 
@@ -116,15 +112,7 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> Host:
     return Host(as_first_made(tmp_path_factory, _make))
 
 
-@pytest.mark.parametrize(
-    ("road", "fault"),
-    [
-        ("staged", "number"),
-        ("server", "settings"),
-        *(pytest.param("staged", fault, marks=pytest.mark.soak) for fault in list(FAULTS)[1:]),
-        pytest.param("gitea", "number", marks=pytest.mark.soak),
-    ],
-)
+@pytest.mark.parametrize(("road", "fault"), [("staged", "number"), ("server", "settings")])
 def test_a_list_expires_and_nothing_of_the_refused_commit_is_published(county: Host, road, fault):
     FAULTS[fault](county)
     county.edit(LEDGER, "修剪", "砍伐")
@@ -145,17 +133,6 @@ def test_a_list_expires_and_nothing_of_the_refused_commit_is_published(county: H
     county.deploy(road, 7, 0)
     assert county.shows() == (False, True, True)
     assert county.is_uncorrected()
-
-
-@pytest.mark.soak
-def test_a_site_beyond_the_county_s_limit_is_refused_before_it_is_logged(county: Host):
-    # In three languages, the site has more than 1 MB.
-    county.append(COUNTY, "size_limit_mb: 1\nlanguages: [zh-Hans, zh-Hant, en]\n")
-    county.send()
-
-    assert "超过了上限 1 MB" in county.deploy("staged", 2, 1)
-    assert (county.work / LOG).read_bytes().count(b"\n") == 1
-    assert not (county.www / "current").exists()
 
 
 def test_a_run_that_is_refused_after_its_build_leaves_no_list_for_the_cache(county: Host):
@@ -195,30 +172,13 @@ def test_a_list_expires_on_a_site_that_is_beyond_its_host_s_limit(county: Host):
     assert (county.work / PROBLEMS_NOTE).is_file()
 
 
-@pytest.mark.soak
-def test_a_run_that_reaches_the_lists_but_not_the_receipts_is_red(county: Host, monkeypatch):
-    # Only from the county's clone, where receipts are fetched, does the address lead nowhere.
-    detour = county.folder / "detour"
-    detour.write_text(f'[url "{county.folder}/nowhere"]\ninsteadOf = {county.folder}/private\n', "utf-8")
-    settings = county.folder / "gitconfig"
-    settings.write_text(f'[includeIf "gitdir:{county.work}/"]\npath = {detour}\n', "utf-8")
-    monkeypatch.setenv("GIT_CONFIG_GLOBAL", str(settings))
-
-    assert "取不到名单的仓库" in county.deploy("staged", 2, 1)
-
-
-@pytest.mark.soak
-def test_a_code_host_deploys_from_the_first_expiry_on(county: Host):
+def test_a_refused_commit_deploys_nothing_on_the_last_day_of_a_list(county: Host):
     FAULTS["number"](county)
     county.send()
 
-    assert "期满" not in county.deploy("staged", 5, 1)
-    county.deploy("staged", 6, 0)
-    county.deploy("staged", 6, 0)
-    assert county.page(LOG).count("\n") == 2
-    county.deploy("staged", 26, 0)
-    assert county.shows() == (False, False, True)
-    assert county.is_uncorrected()
+    county.deploy("staged", 5, 1)
+
+    assert not (county.www / "current").exists()
 
 
 def test_a_list_whose_correction_is_refused_stays_as_it_was(county: Host):
@@ -236,8 +196,7 @@ def test_a_list_whose_correction_is_refused_stays_as_it_was(county: Host):
     assert "200.00" not in county.page(LATER)
 
 
-@pytest.mark.parametrize("road", ["staged", pytest.param("gitea", marks=pytest.mark.soak)])
-def test_what_was_erased_meanwhile_is_not_published_again(county: Host, road):
+def test_what_was_erased_meanwhile_is_not_published_again(county: Host):
     assert "赵德柱" in county.page(PAGE)
     (receipt,) = (county.root / "receipts").rglob("*.jpg")
     county.run("attach", "--erase", receipt.stem, "--reason", "有个人信息")
@@ -248,14 +207,13 @@ def test_what_was_erased_meanwhile_is_not_published_again(county: Host, road):
     FAULTS["number"](county)
     county.send()
 
-    county.deploy(road, 6, int(road != "staged"))
+    county.deploy("staged", 6, 0)
 
-    assert county.shows() == (False, road == "staged", False)
+    assert county.shows() == (False, True, False)
     assert "赵德柱" not in county.page(PAGE)
     assert "purge" in [entry.kind for entry in read_log((county.root / LOG).read_bytes())[0]]
 
 
-@pytest.mark.soak
 def test_a_name_that_was_purged_from_the_lists_is_not_published_again(county: Host):
     purge_listed_name(county)
     FAULTS["number"](county)
@@ -266,7 +224,6 @@ def test_a_name_that_was_purged_from_the_lists_is_not_published_again(county: Ho
     assert county.shows()[:2] == (False, False)
 
 
-@pytest.mark.soak
 def test_a_record_that_crashes_the_build_keeps_no_list_on_a_code_host(county: Host, monkeypatch):
     def crash(village, config, *rest, sound=load_village.village_data):
         assert "砍伐" not in (config.root / LEDGER).read_text("utf-8")

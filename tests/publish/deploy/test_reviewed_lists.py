@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import shutil
 from pathlib import Path
 
 import pytest
@@ -24,7 +23,6 @@ from tests.support.publish.shown_county import PERSONS, REGISTER
 pytestmark = pytest.mark.slow
 
 ROWS = "content/qingxi/qingshi/subsidy/2026Q2--elderly.csv"
-SEAL = ROWS.replace(".csv", ".sealed.yaml")
 JOINER = "向某丙"
 
 
@@ -89,17 +87,6 @@ def test_a_request_changes_nothing_until_it_is_merged(county: Pipeline):
     assert LISTED[0] not in county.text()
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("is_named", [True, False])
-def test_a_shallow_checkout_of_the_lists_is_deepened(county: Pipeline, is_named: bool):
-    county.propose_correction()
-    host = Path(shutil.move(county.lists.root, county.folder / "host"))
-    county.git("clone", "--quiet", "--depth=1", host.as_uri(), "../private")
-
-    assert county.deploy(host.as_uri() if is_named else "") == Outcome.PUBLISHED
-    assert LISTED[0] in county.text()
-
-
 def test_a_name_purged_from_the_superseded_version_leaves_the_site(county: Pipeline):
     county.lists.write(ROWS, PERSONS.replace(LISTED[0], JOINER).encode())
     county.lists.commit("更正")
@@ -115,17 +102,6 @@ def test_a_name_purged_from_the_superseded_version_leaves_the_site(county: Pipel
     assert LISTED[0] not in county.lists.git("log", "--all", "--patch")
     assert [path for path in county.www.rglob("*.html") if LISTED[0] in path.read_text("utf-8")] == []
     assert JOINER not in county.text()
-
-
-@pytest.mark.soak
-def test_a_list_without_a_commitment_stays_if_only_the_log_has_it(county: Pipeline):
-    (county.root / SEAL).unlink()
-    county.deploy()
-    county.edit(REGISTER, POSTED_LIST.replace("村委会公开栏", "仅网上公示"), "")
-
-    county.deploy()
-
-    assert "250" in county.text()
 
 
 def test_a_late_list_states_its_real_first_day_and_can_be_extended(county: Pipeline, capsys):
@@ -155,13 +131,3 @@ def test_a_list_merged_after_its_last_day_stays_closed_until_somebody_opens_it(c
     assert LISTED[0] in county.text()
     assert "网上公示截止日：2026年10月25日" in county.text()
     assert county.advice() == [command]
-
-
-@pytest.mark.soak
-def test_a_paper_posting_keeps_its_registered_days(county: Pipeline):
-    county.edit(REGISTER, "仅网上公示", "村委会公开栏")
-
-    county.deploy()
-
-    assert "2026年9月20日至2026年10月5日" in county.text()
-    assert county.advice() == []

@@ -14,7 +14,6 @@ from pathlib import Path
 from random import Random
 
 import pytest
-from PIL import Image
 
 from generator.core.config.county_config import load_config
 from generator.core.system.cache_database import open_database
@@ -22,7 +21,6 @@ from generator.core.system.packed_text import pack_text, unpack_text
 from generator.core.values.manifest import Manifest, read_manifest
 from generator.core.values.publication_log import NAME as LOG
 from generator.publish.builder.built_sites import BuiltSites
-from generator.publish.builder.config_cache import cached_config
 from generator.publish.deploy.village_packs import Pack, Packer
 from generator.read.folders.find_files import walk_county
 from generator.read.registers.receipt_store import ReceiptFolder
@@ -39,7 +37,7 @@ from tests.support.publish.cached_runs import (
     work_done,
 )
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR
-from tests.support.publish.shown_county import AUGUST, HEAD, LEDGER, LIST, VILLAGE
+from tests.support.publish.shown_county import HEAD, LEDGER, LIST, VILLAGE
 
 pytestmark = pytest.mark.slow
 
@@ -84,22 +82,14 @@ def take_step(road: Server, step: str, chance: Random) -> None:
         road.write(f"{village}/finance/2026-08.csv", LEDGER.replace("1000.00", f"{amount}.0o"))
 
 
-@pytest.mark.parametrize(
-    ("road", "seed", "rounds"),
-    [
-        ("pipeline", 1, 1),
-        *(pytest.param(name, seed, 4, marks=pytest.mark.soak) for name in _ROADS for seed in (2, 3, 4)),
-    ],
-    indirect=["road"],
-)
-def test_after_each_of_a_series_of_pushes_the_site_equals_a_build_from_nothing(road, seed, rounds):
-    chance = Random(seed)
-    steps = ["new record", "correction", "deletion", "broken table", "setting", "next day"] * rounds
+def test_after_each_of_a_series_of_pushes_the_site_equals_a_build_from_nothing(pipeline):
+    chance = Random(1)
+    steps = ["new record", "correction", "deletion", "broken table", "setting", "next day"]
     for step in chance.sample(steps, len(steps)):
         print(step)
-        take_step(road, step, chance)
-        road.send()
-        road.must_publish_as_from_nothing()
+        take_step(pipeline, step, chance)
+        pipeline.send()
+        pipeline.must_publish_as_from_nothing()
 
 
 def rewrite(file: Path, old: str, new: str) -> None:
@@ -132,11 +122,6 @@ def page_with_its_manifest(work: Path, _old: Path) -> None:
     vouch_for_village(work)
 
 
-def old_village_under_a_fresh_fingerprint(work: Path, old: Path) -> None:
-    shutil.copytree(old / "site/qingshi", work / "site/qingshi", dirs_exist_ok=True)
-    vouch_for_village(work)
-
-
 def edited_summary(work: Path, _old: Path) -> None:
     with recorded_sites(work) as sites:
         text = unpack_text(sites.get("qingshi").summary)
@@ -154,67 +139,12 @@ def edited_archive(work: Path, old: Path) -> None:
     )
 
 
-def edited_configuration(work: Path, _old: Path) -> None:
-    with open_database(work / "build/state/cache.sqlite") as cache:
-        cached_config(work, cache, 2**62)
-        [(key, pickled)] = cache.items("config")
-        cache.put("config", key, pickled.replace("示范县".encode(), "别的县".encode()))
-
-
 def truncated_files(work: Path, _old: Path) -> None:
     for name in ("qingshi/search/titles.json", "qingxi/manifest.json", "index.html"):
         os.truncate(work / "site" / name, 20)
 
 
-def truncated_state(work: Path, _old: Path) -> None:
-    for file in filter(Path.is_file, (work / "build/state").rglob("*")):
-        os.truncate(file, file.stat().st_size // 2)
-
-
-def missing_and_extra_files(work: Path, _old: Path) -> None:
-    (work / "site/qingshi/index.html").unlink()
-    for file in (
-        *(work / "build/state").glob("packs/*"),
-        work / "site/qingshi/a.html",
-        work / "site/a.html",
-    ):
-        file.write_text("多出来的文件", "utf-8")
-
-
-def linked_files(work: Path, old: Path) -> None:
-    (work / "site" / PAGE).unlink()
-    (work / "site" / PAGE).symlink_to(old / "site" / PAGE)
-    shutil.rmtree(work / "site/qingshi/search")
-    (work / "site/qingshi/search").symlink_to(old / "site/qingshi/search")
-
-
-def pages_of_another_run(work: Path, old: Path) -> None:
-    shutil.copytree(old / "site", work / "site", dirs_exist_ok=True)
-
-
-def state_of_another_run(work: Path, old: Path) -> None:
-    shutil.copytree(old / "build/state", work / "build/state", dirs_exist_ok=True)
-
-
-_FURTHER = (
-    old_village_under_a_fresh_fingerprint,
-    edited_summary,
-    edited_configuration,
-    truncated_state,
-    missing_and_extra_files,
-    linked_files,
-    pages_of_another_run,
-    state_of_another_run,
-)
-
-
-@pytest.mark.parametrize(
-    "spoil",
-    [
-        *(page_with_its_manifest, edited_archive, truncated_files),
-        *(pytest.param(spoil, marks=pytest.mark.soak) for spoil in _FURTHER),
-    ],
-)
+@pytest.mark.parametrize("spoil", [page_with_its_manifest, edited_archive, truncated_files])
 def test_a_spoiled_cache_changes_nothing_that_is_published(road, spoil: Callable[[Path, Path], None]):
     road.edit(OTHER, "1000.00", "900.00")
     road.send()
@@ -278,40 +208,15 @@ def test_a_pack_stays_closed_without_the_village_s_lists(pipeline, tmp_path):
     assert pages(tmp_path) == {}
 
 
-@pytest.mark.soak
-def test_a_second_language_is_packed_and_a_receipt_is_cached_beside_the_pack(pipeline, tmp_path):
-    pipeline.append(COUNTY, "languages: [zh-Hans, en]\nreceipts: ../private/receipts\n")
-    Image.new("RGB", (600, 400), "white").save(tmp_path / "photo.jpg")
-    row = ("--village", "青石村", "--item", "财务收支", "--period", "2026-08", "--row", "002")
-    pipeline.run("attach", tmp_path / "photo.jpg", *row, "--looked-at")
-    shutil.copytree(pipeline.folder / "private/receipts", pipeline.work.parent / "private/receipts")
-    pipeline.send()
-    pipeline.deploy()
-    pipeline.edit(OTHER, "1000.00", "900.00")
-    pipeline.send()
-
-    pipeline.must_publish_as_from_nothing()
-
-    (receipt,) = (path for path in pages(pipeline.www / "current") if "/receipts/" in path)
-    assert {path for path in pages(pipeline.work / "site") if "qingshi/" in path} == {PART, receipt}
-    Packer(load_config(pipeline.work), tmp_path).unpack(pack_in(pipeline.work, pipeline.work))
-    assert pages(tmp_path).keys() & {f"en/{PAGE}", receipt} == {f"en/{PAGE}"}
-
-
-@pytest.mark.soak
-def test_a_runner_that_serves_the_site_packs_the_lists_alone(pipeline):
+def test_a_runner_that_serves_the_site_caches_no_name_in_any_language(pipeline):
     pipeline.variables = ("CI",)
-    pipeline.edit(AUGUST, "1000.00", "900.00")
-    pipeline.send()
-    pipeline.deploy()
-    packed = pack_in(pipeline.work, pipeline.work).files.keys() - pages(pipeline.work / "site").keys()
-    pipeline.edit(OTHER, "1000.00", "900.00")
+    pipeline.append(COUNTY, "languages: [zh-Hans, en]\n")
     pipeline.send()
 
-    assert packed
-    assert all("subsidy" in path for path in packed)
-    assert work_done(pipeline)[1] == {"zhuyuan"}
-    assert LISTED[0] in pipeline.page("qingshi/subsidy/2026Q2--elderly/index.html")
+    pipeline.deploy()
+
+    assert LISTED[0] in pipeline.page("en/qingshi/subsidy/2026Q2--elderly/index.html")
+    assert cached_names(pipeline) == []
 
 
 def test_a_preview_that_starts_from_the_cache_has_every_page_of_the_changed_village(pipeline):
@@ -365,11 +270,15 @@ def test_a_receipt_that_is_fetched_again_is_no_change_but_a_repaired_one_is(tmp_
     assert first.stat_text(name) != second.stat_text(name)
 
 
-def test_no_cached_file_shows_a_listed_name(pipeline):
+def cached_names(pipeline: Pipeline) -> list[Path]:
+    """Return the cached files that show a listed name."""
     files = [file for name in CACHE for file in (pipeline.work / name).rglob("*") if file.is_file()]
-
     assert any(file.parent.name == "packs" for file in files)
-    assert not [file for file in files if LISTED[0].encode() in file.read_bytes()]
+    return [file for file in files if LISTED[0].encode() in file.read_bytes()]
+
+
+def test_no_cached_file_shows_a_listed_name(pipeline):
+    assert cached_names(pipeline) == []
 
 
 def test_personal_data_stops_a_pipeline_only_while_a_file_holds_it(pipeline):

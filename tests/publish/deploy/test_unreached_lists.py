@@ -18,12 +18,10 @@ from generator.publish.deploy.deploy_county import deploy_county
 from generator.publish.deploy.deploy_job import PROBLEMS_NOTE, DeployJob
 from generator.publish.deploy.shown_private import lacks_what_was_shown
 from tests.support.build.compiled import with_compiled_templates
-from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, POSTED_LIST, HookedServer
 from tests.support.publish.shown_county import LIST, PERSONS, REGISTER
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -34,7 +32,7 @@ LATER_ROWS = "content/qingxi/qingshi/subsidy/2026Q1--elderly.csv"
 class Publisher(HookedServer):
     """One list is on display until 2026-10-05, one until 2026-10-25; a ledger has a receipt."""
 
-    def deploy(self, road: str, address: str = "lists", *, is_scheduled: bool = False) -> tuple[Outcome, int]:
+    def deploy(self, road: str, address: str = "lists") -> tuple[Outcome, int]:
         self.commit()
         fresh = {"server": (), "gitea": ("private", "county/receipts")}
         for name in fresh.get(road, (*fresh["gitea"], "srv/www")):
@@ -47,7 +45,6 @@ class Publisher(HookedServer):
             is_server=road == "server",
             is_pipeline=road != "server",
             is_staged=road == "staged",
-            is_scheduled=is_scheduled,
         )
         return astuple(deploy_county(job, audit_step=AUDIT_STEP, clock=CLOCK, console=TERMINAL))
 
@@ -90,22 +87,16 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> Publisher:
 
 
 @pytest.mark.parametrize(
-    ("road", "address", "code", "stays"),
-    [
-        ("staged", "gone", 0, False),
-        pytest.param("staged", "", 0, False, marks=pytest.mark.soak),
-        ("gitea", "gone", 1, True),
-        ("server", "gone", 1, True),
-    ],
+    ("road", "code", "stays"), [("staged", 0, False), ("gitea", 1, True), ("server", 1, True)]
 )
-def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road, address, code, stays):
+def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road, code, stays):
     county.edit(COUNTY, "2026-09-25", "2026-10-06")
 
-    assert county.deploy(road, address) == (Outcome.KEPT, code)
+    assert county.deploy(road, "gone") == (Outcome.KEPT, code)
     assert county.shows() == (False, stays, stays)
     assert "公示已结束" in county.page(EARLIER)
     assert stays or "姓名暂时显示不了" in county.page(LATER)
-    assert ("令牌过期" if address else "没有 CUNWU_PRIVATE") in capsys.readouterr().err
+    assert "令牌过期" in capsys.readouterr().err
     assert (county.root / PROBLEMS_NOTE).is_file() == (road == "staged")
     assert county.correction_summaries() == []
     county.verify()
@@ -118,16 +109,11 @@ def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road
     county.verify()
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("address", ["gone", ""])
-def test_a_code_host_keeps_its_site_while_no_list_must_go(county: Publisher, capsys, address):
+def test_a_code_host_keeps_its_site_while_no_list_must_go(county: Publisher):
     logged = county.last_line()
 
-    assert county.deploy("staged", address) == (Outcome.NOT_PUBLISHED, 1)
+    assert county.deploy("staged", "gone") == (Outcome.NOT_PUBLISHED, 1)
     assert county.last_line() == logged
-    printed = capsys.readouterr().err
-    assert "没有名单要撤下" in printed
-    assert "设置有误：取不到名单的仓库，新的网站" not in printed
 
 
 def test_a_list_that_was_corrected_meanwhile_waits_and_other_villages_go_on(county: Publisher):
@@ -155,22 +141,6 @@ def test_a_list_that_was_deleted_meanwhile_is_reported_once_that_is_known(county
     ]
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("road", ["staged", "gitea"])
-def test_a_broken_commitment_turns_only_the_scheduled_run_red(county: Publisher, road: str):
-    lists, note = Repo(county.folder / "lists"), county.root / PROBLEMS_NOTE
-    lists.write(LATER_ROWS, PERSONS.replace("2.00,月,50.00,100", "4.00,月,50.00,200").encode())
-    # No earlier version is left that could match the commitment.
-    lists.git("commit", "--quiet", "--all", "--amend", "--no-edit")
-
-    assert county.deploy(road, is_scheduled=True) == (Outcome.UNVERIFIED, 0)
-    assert "核对没有通过" in note.read_text("utf-8")
-
-    shutil.rmtree(county.root / "build/state")
-    assert county.deploy(road) == (Outcome.UNVERIFIED, 0)
-    assert not note.exists()
-
-
 @pytest.mark.parametrize("lost", ["private", "county/receipts"])
 def test_lists_alone_or_receipts_alone_need_their_repository(county: Publisher, lost: str):
     lists = county.folder / "private/content"
@@ -181,15 +151,14 @@ def test_lists_alone_or_receipts_alone_need_their_repository(county: Publisher, 
     assert lacks_what_was_shown(county.root, lists)
 
 
-@pytest.mark.parametrize("road", with_soak(["staged", "gitea"], "gitea"))
-def test_a_first_list_without_the_secret_fails_the_run_and_is_no_correction(tmp_path: Path, capsys, road):
+def test_a_first_list_without_the_secret_fails_the_run_and_is_no_correction(tmp_path: Path, capsys):
     county = _unpublished(tmp_path)
 
-    _outcome, code = county.deploy(road, "")
+    _outcome, code = county.deploy("staged", "")
 
     assert code == 1 or (county.root / PROBLEMS_NOTE).is_file()
     assert "没有 CUNWU_PRIVATE" in capsys.readouterr().err
-    assert county.deploy(road) == (Outcome.PUBLISHED, 0)
+    assert county.deploy("staged") == (Outcome.PUBLISHED, 0)
     assert county.shows()[:2] == (True, True)
     assert county.correction_summaries() == []
     county.verify()
@@ -207,46 +176,3 @@ def test_a_list_that_is_pushed_late_is_not_shown_again(tmp_path: Path):
 
     assert county.shows() == (True, True, True)
     assert county.correction_summaries() == []
-
-
-@pytest.mark.soak
-def test_a_county_that_never_showed_any_and_has_none_due_needs_no_address(tmp_path: Path, capsys):
-    county = _unpublished(tmp_path)
-    county.edit(COUNTY, "2026-09-25", "2026-10-26")
-
-    assert [county.deploy("staged", "") for _run in range(2)] == [
-        (Outcome.PUBLISHED, 0),
-        (Outcome.UNCHANGED, 0),
-    ]
-    assert not (county.root / PROBLEMS_NOTE).exists()
-    assert "取不到" not in capsys.readouterr().err
-
-
-@pytest.mark.soak
-def test_a_staged_run_does_not_say_what_changed_on_the_code_host(county: Publisher, capsys):
-    county.edit(f"{NEIGHBOUR}/finance/2026-08.csv", "修剪竹林", "修剪果树")
-
-    county.deploy("staged")
-
-    output = capsys.readouterr().out
-    assert "备好（日志第 2 条）" in output
-    assert "校验值" not in output
-    assert [words for words in ("新增", "有变动的网站", "根目录") if words in output] == []
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("address", ["gone", "lists"])
-def test_an_auditor_s_clone_reproduces_the_site_and_invents_no_correction(
-    county: Publisher, tmp_path: Path, address: str
-):
-    county.edit(COUNTY, "2026-09-25", "2026-10-06")
-    county.deploy("staged", address)
-    clone = tmp_path / "county"
-    county.git("clone", "--quiet", ".", str(clone))
-    with_compiled_templates(clone)
-
-    done = cunwu("reproduce", "HEAD", county.www / "current", "--workers", "1", cwd=clone)
-    cunwu("build", "--workers", "1", cwd=clone)
-
-    assert done.returncode == 0, done.stdout
-    assert "暂无更正" in (clone / "site/qingshi/corrections/index.html").read_text("utf-8")

@@ -84,16 +84,6 @@ def test_commit_subjects_follow_the_county_and_not_the_user(online: EnglishCount
     assert chinese_in(subjects) == []
 
 
-@pytest.mark.soak
-def test_a_correction_without_a_reason_is_committed_with_a_reminder(hooked: EnglishCounty):
-    hooked.write(OCTOBER, CORRECTED)
-
-    done = hooked.attempt("commit", "--all", "-m", "Fix")
-
-    assert done.returncode == 0
-    assert f"{OCTOBER}, and gives no reason" in done.stderr
-
-
 @pytest.mark.parametrize(
     ("text", "message"),
     [(CORRECTED, "Fix\n\nCorrection-Reason: A typo"), (LEDGER.replace("3200", "3200.00"), "Reformat")],

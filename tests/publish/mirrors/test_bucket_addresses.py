@@ -18,26 +18,6 @@ def key(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("AWS_DEFAULT_REGION", "oss")
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize(
-    ("endpoint", "address"),
-    [
-        ("https://oss-cn-chengdu.aliyuncs.com", "https://gongkai.oss-cn-chengdu.aliyuncs.com/"),
-        ("https://cos.ap-chongqing.myqcloud.com", "https://gongkai.cos.ap-chongqing.myqcloud.com/"),
-        ("http://127.0.0.1:9000", "http://127.0.0.1:9000/gongkai"),
-        ("https://minio.example.gov.cn", "https://minio.example.gov.cn/gongkai"),
-    ],
-)
-@pytest.mark.usefixtures("system_tools")
-def test_a_bucket_stands_where_its_service_looks_for_it(endpoint: str, address: str):
-    bucket = Bucket("s3://gongkai", endpoint)
-    line = Line(bucket)
-
-    bucket.remove(["a.html"])
-
-    assert line.sent[0].url.startswith(address)
-
-
 @pytest.mark.usefixtures("system_tools")
 def test_a_request_that_deletes_carries_the_checksum_that_older_services_ask_for():
     bucket = Bucket("s3://gongkai", "https://oss-cn-chengdu.aliyuncs.com")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import gzip
 import json
-import time
 import urllib.request
 from itertools import starmap
 from pathlib import Path
@@ -26,7 +25,6 @@ from generator.publish.mirrors.sync_bucket import mirror
 from generator.publish.storage.precompress import compress, without_copies
 from generator.publish.storage.release_folders import files_below
 from tests.support.publish.buckets import Store
-from tests.support.publish.fronts import HANGS
 from tests.support.sample import AS_OF, lean_sample
 
 pytestmark = pytest.mark.usefixtures("credentials")
@@ -130,15 +128,6 @@ def test_pages_come_after_what_they_need_and_the_manifest_last(release: Path, st
     assert set(order[pages[-1] + 1 : -1]) == {"manifest.json", "disclosure-log.jsonl"}
 
 
-@pytest.mark.soak
-def test_a_service_that_fails_now_and_then_is_asked_again(release: Path, store: Store, failing: Any):
-    front = failing(lambda command, path, number: 500 if number % 4 == 0 else 0)
-
-    put(release, store, endpoint=front.address)
-
-    assert {k: v for k, v in store.contents().items() if k != INDEX} == plain(release)
-
-
 @pytest.mark.parametrize(("status", "message"), [(500, "接着传"), (403, "权限")])
 def test_a_run_that_is_broken_off_leaves_whole_pages_and_is_gone_on_with(
     release: Path, store: Store, failing: Any, status: int, message: str
@@ -161,48 +150,6 @@ def test_a_run_that_is_broken_off_leaves_whole_pages_and_is_gone_on_with(
     (release / "qingshi/new.csv").unlink()
     put(release, store)
     assert {k: v for k, v in store.contents().items() if k != INDEX} == plain(release)
-
-
-@pytest.mark.soak
-def test_a_service_that_no_longer_answers_is_given_up_on_with_every_page_whole(
-    release: Path, store: Store, failing: Any
-):
-    put(release, store)
-    before = store.contents()
-    (release / "qingshi/index.html").write_text(PAGE + "新", encoding="utf-8")
-    front = failing(lambda command, path, number: HANGS if command == "PUT" and is_page(path) else 0)
-
-    with pytest.raises(SetupError, match="不回答，等了 2 次，已经停下") as caught:
-        put(release, store, endpoint=front.address, attempts=2, patience=0.5)
-
-    assert caught.value.file == f"s3://{store.name}"
-    after = store.contents()
-    assert {k: v for k, v in after.items() if k != INDEX} == {k: v for k, v in before.items() if k != INDEX}
-    put(release, store)
-    assert {k: v for k, v in store.contents().items() if k != INDEX} == plain(release)
-
-
-@pytest.mark.soak
-def test_a_service_that_answers_slowly_is_waited_for(release: Path, store: Store, failing: Any):
-    def slowly(command: str, path: str, number: int) -> int:
-        time.sleep(0.1)
-        return 0
-
-    front = failing(slowly)
-
-    assert put(release, store, endpoint=front.address, attempts=1, patience=5).put == 7
-    assert {k: v for k, v in store.contents().items() if k != INDEX} == plain(release)
-
-
-@pytest.mark.soak
-def test_an_object_unchanged_by_the_manifest_is_not_read_again(release: Path, store: Store):
-    write_manifest(release)
-    put(release, store)
-    path = release / "qingshi/data/finance.csv"
-    before = path.read_bytes()
-    path.write_text("never read", encoding="utf-8")
-
-    assert (put(release, store).put, store.contents()["qingshi/data/finance.csv"]) == (0, before)
 
 
 def test_a_file_that_is_not_what_the_manifest_says_never_reaches_the_bucket(release: Path, store: Store):

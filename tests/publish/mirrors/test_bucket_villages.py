@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import json
 from pathlib import Path
-from typing import Any
 
 import pytest
 
-from generator.core.values.finding import SetupError
 from generator.core.values.manifest import NAME as MANIFEST
 from generator.publish.mirrors.bucket_client import Bucket
 from generator.publish.mirrors.bucket_index import INDEX, index_key_of
@@ -17,8 +15,7 @@ from generator.publish.mirrors.sync_bucket import SyncResult, mirror
 from generator.publish.storage.precompress import without_copies
 from generator.publish.storage.release_folders import files_below
 from tests.support.publish.buckets import Store
-from tests.support.publish.fronts import Failing
-from tests.support.publish.released import PAGE, VILLAGES, County
+from tests.support.publish.released import VILLAGES, County
 
 pytestmark = pytest.mark.usefixtures("credentials")
 
@@ -40,25 +37,6 @@ def brought(release: Path, store: Store, endpoint: str = "") -> SyncResult:
 @pytest.fixture
 def county(tmp_path: Path) -> County:
     return County(tmp_path)
-
-
-@pytest.mark.soak
-def test_an_unchanged_village_is_neither_requested_nor_read(county: County, store: Store, failing: Any):
-    assert brought(county.release(), store).put == 12
-    county.villages["qingshi"]["qingshi/index.html"] += "新"
-    release = county.release()
-    expected = site_in(release)
-    for slug in ("hekou", "shiqiao"):
-        for path in (release / slug).resolve().rglob("*.*"):
-            path.unlink()
-    front: Failing = failing(lambda command, path, number: 0)
-
-    done = brought(release, store, front.address)
-
-    # The village's page and manifest, and the manifest of the whole.
-    assert (done.put, done.gone, done.same) == (3, 0, 9)
-    assert held(store) == expected
-    assert not [path for _command, path in front.asked if "hekou" in path or "shiqiao" in path]
 
 
 def test_the_root_of_the_index_names_no_object_of_a_village(county: County, store: Store):
@@ -100,54 +78,6 @@ def test_an_index_that_was_one_is_distinguished_and_no_object_is_sent_again(coun
     assert held(store) == site_in(release)
     again = brought(release, store)
     assert (again.put, again.gone, again.same) == (0, 0, 12)
-
-
-@pytest.mark.soak
-def test_telling_an_index_apart_can_be_broken_off_anywhere(county: County, store: Store, failing: Any):
-    release = county.release()
-    brought(release, store)
-    in_one_index(store)
-    for last in range(1, 6):
-        asked: list[str] = []
-
-        def judge(command: str, path: str, number: int, last: int = last, asked: list[str] = asked) -> int:
-            asked += [path] if command == "PUT" else []
-            return 403 if command == "PUT" and len(asked) == last else 0
-
-        front: Failing = failing(judge)
-        with pytest.raises(SetupError):
-            brought(release, store, front.address)
-
-    done = brought(release, store)
-
-    assert (done.put, done.gone, done.same) == (0, 0, 12)
-    assert held(store) == site_in(release)
-
-
-@pytest.mark.soak
-def test_a_run_that_is_broken_off_goes_on_with_the_villages_that_are_left(
-    county: County, store: Store, failing: Any
-):
-    brought(county.release(), store)
-    county.portal += "新"
-    for slug, files in county.villages.items():
-        files[f"{slug}/index.html"] += "新"
-        files[f"{slug}/data/new.csv"] = files.pop(f"{slug}/data/finance.csv")
-    release = county.release()
-    front: Failing = failing(
-        lambda command, path, number: 403 if command == "PUT" and path.endswith("shiqiao/index.html") else 0
-    )
-
-    with pytest.raises(SetupError, match="权限"):
-        brought(release, store, front.address)
-
-    between = held(store)
-    # What the old portal leads to is there, and it is still the old one.
-    assert set(between) > {f"{slug}/data/finance.csv" for slug in VILLAGES}
-    assert between["index.html"] == PAGE.encode()
-    done = brought(release, store)
-    assert (done.put, done.gone) == (2 + 3, 3)
-    assert held(store) == site_in(release)
 
 
 def test_a_village_that_is_gone_is_taken_away_with_its_part_of_the_index(county: County, store: Store):

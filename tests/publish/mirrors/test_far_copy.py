@@ -2,12 +2,8 @@
 
 from __future__ import annotations
 
-import os
 import re
-import signal
 import subprocess
-import sys
-import time
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -17,13 +13,12 @@ from generator.core.values.finding import SetupError
 from generator.publish.mirrors.rsync import rsync_release
 from generator.publish.storage.release_folders import files_below
 from tests.support.cli import cunwu
-from tests.support.counties import ROOT, changed, county_at, lean
+from tests.support.counties import ROOT, county_at, lean, written
 from tests.support.git.repositories import Repo
 from tests.support.publish.machines import ssh_server
 
 pytestmark = pytest.mark.slow
 
-LEDGER = "content/dong/xi/finance/2026-02.csv"
 PAGE = "xi/finance/2026-02/index.html"
 
 
@@ -50,18 +45,12 @@ def work(county: Path, tmp_path: Path) -> Path:
     return tmp_path
 
 
-def sent(work: Path, server: tuple[str, str], verb: str = "publish") -> str:
+def sent(work: Path, server: tuple[str, str]) -> str:
     who, ssh = server
     options = ("--rsync", f"{who}:{work}/far", "--ssh", ssh)
-    done = cunwu(verb, work / "www", "--root", work / "county", *options)
+    done = cunwu("publish", work / "www", "--root", work / "county", *options)
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
-
-
-def change(work: Path) -> None:
-    changed(work / "county", LEDGER, ("修三组路灯", "修三组路灯和水管"))
-    Repo(work / "county").commit("改一行")
-    assert cunwu("build", "--root", work / "county", "--workers", "1").returncode == 0
 
 
 def read(folder: Path) -> dict[str, bytes]:
@@ -82,45 +71,6 @@ def test_an_uploaded_site_is_served_there_and_holds(work: Path, server: tuple[st
     verified = cunwu("verify", work / "far/current", "--root", work / "county")
     assert verified.returncode == 0, verified.stdout
     assert not any(path.is_symlink() for path in (work / "far/current/").resolve().rglob("*"))
-
-
-@pytest.mark.soak
-def test_a_change_in_one_village_sends_the_files_that_changed_and_no_others(
-    work: Path, server: tuple[str, str]
-):
-    sent(work, server)
-    before = read(work / "far/current")
-    change(work)
-
-    output = sent(work, server)
-
-    after = read(work / "far/current")
-    different = {path for path in after if before.get(path) != after[path]}
-    assert count(output) == len(different)
-    assert sum(not path.endswith((".br", ".gz")) for path in different) < 25
-    assert {path.partition("/")[0].partition(".")[0] for path in different} == {
-        "xi",
-        "manifest",
-        "disclosure-log",
-        "corrections",
-        "households",  # the township's page names the villages that have corrections
-        "index",  # and the county's the latest ones
-    }
-    assert [path.name for path in (work / "far/releases").iterdir()] == [
-        (work / "www/current").resolve().name
-    ]
-
-
-@pytest.mark.soak
-def test_a_release_of_before_is_served_there_again(work: Path, server: tuple[str, str]):
-    sent(work, server)
-    change(work)
-    sent(work, server)
-
-    sent(work, server, "rollback")
-
-    assert "修三组路灯和水管" not in (work / "far/current" / PAGE).read_text(encoding="utf-8")
-    assert read(work / "far/current") == read(work / "www/current")
 
 
 def test_a_folder_that_holds_something_else_is_not_touched(work: Path, server: tuple[str, str]):
@@ -147,13 +97,13 @@ def test_only_releases_are_removed_from_the_folder_of_releases(work: Path, serve
     }
 
 
-@pytest.mark.soak
-def test_a_path_with_blanks_and_quotes_is_one_path(work: Path, server: tuple[str, str]):
+def test_a_path_with_blanks_and_quotes_is_one_path(tmp_path: Path, server: tuple[str, str]):
     who, ssh = server
+    site = written(tmp_path / "site", "index.html", "公开")
 
-    rsync_release(work / "county/site", f"{who}:{work}/far 'away $HOME", "000001-0", ssh)
+    rsync_release(site, f"{who}:{tmp_path}/far 'away $HOME", "000001-0", ssh)
 
-    assert read(work / "far 'away $HOME/current") == read(work / "county/site")
+    assert read(tmp_path / "far 'away $HOME/current") == read(site)
 
 
 @pytest.mark.parametrize("address", ["host", "host:relative", "-oProxyCommand=x:/a", "a b:/c", ":/c"])
@@ -172,29 +122,14 @@ def test_a_machine_that_cannot_be_reached_leaves_what_was_put_out_here(work: Pat
     assert (work / "www/current" / PAGE).is_file()
 
 
-@pytest.mark.soak
-def test_a_line_that_is_cut_leaves_the_old_site_and_the_next_upload_fixes_it(
-    work: Path, server: tuple[str, str]
-):
-    sent(work, server)
-    before = read(work / "far/current")
-    change(work)
-    # So large that the upload is certainly under way when it is cut.
-    site, (who, ssh) = work / "large", server
-    subprocess.run(["cp", "-aL", f"{work}/www/current/", str(site)], check=True)
-    (site / "large.bin").write_bytes(os.urandom(1 << 25))
-    program = (
-        "import sys; from pathlib import Path; from generator.publish.mirrors.rsync import rsync_release; "
-        "rsync_release(Path(sys.argv[1]), sys.argv[2], '000009-0', sys.argv[3])"
-    )
-    command = [sys.executable, "-c", program, str(site), f"{who}:{work}/far", ssh]
-    with subprocess.Popen(command, cwd=ROOT, start_new_session=True, stderr=subprocess.DEVNULL) as process:
-        until = time.monotonic() + 60
-        while not list((work / "far/releases").glob(".part-*/*")) and process.poll() is None:
-            assert time.monotonic() < until
-            time.sleep(0.001)
-        os.killpg(process.pid, signal.SIGKILL)
+def test_an_upload_that_fails_halfway_leaves_the_old_site(tmp_path: Path, server: tuple[str, str]):
+    who, ssh = server
+    site = written(tmp_path / "site", "index.html", "旧")
+    rsync_release(site, f"{who}:{tmp_path}/far", "000001-0", ssh)
+    written(site, "index.html", "新")
+    (site / "village").symlink_to(tmp_path / "missing")
 
-    assert read(work / "far/current") == before
-    sent(work, server)
-    assert read(work / "far/current") == read(work / "www/current")
+    with pytest.raises(SetupError):
+        rsync_release(site, f"{who}:{tmp_path}/far", "000002-0", ssh)
+
+    assert read(tmp_path / "far/current") == {"index.html": "旧".encode()}

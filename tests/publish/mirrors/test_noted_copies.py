@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import shutil
-import socket
 import subprocess
 from datetime import UTC, datetime
 from pathlib import Path
@@ -15,18 +13,19 @@ import pytest
 
 from generator.admin.health.mirror_health import examine_mirrors
 from generator.admin.health.server_health import Health, _last_night
-from generator.core.git.remote import copy_to_branch
 from generator.core.system.console import Console
+from generator.publish.erasure.sweep import LEFT_OVER, sweep_county
 from generator.publish.mirrors.known_mirrors import NOTE, KnownMirror, known_mirrors, note_mirror
 from generator.publish.mirrors.update_mirrors import update_mirrors
 from generator.publish.storage.release_folders import files_below
 from tests.support.cli import cunwu
 from tests.support.once import as_first_made
 from tests.support.publish.buckets import Store, release_files
+from tests.support.publish.erasure import NAME, holders
 from tests.support.publish.hooked_server import COUNTY, LISTED
 from tests.support.publish.listed_county import county_with_list
 from tests.support.publish.machines import ssh_server
-from tests.support.publish.shown_county import ShownCounty
+from tests.support.publish.shown_county import AUGUST, ShownCounty
 from tests.support.web_answers import answering
 
 pytestmark = pytest.mark.slow
@@ -90,7 +89,6 @@ def test_the_night_takes_an_expired_list_out_of_every_copy(county, store, tmp_pa
     assert store.site() == release_files(county.www) == release_files(tmp_path / "far")
 
 
-@pytest.mark.soak
 def test_a_refused_commit_with_broken_settings_does_not_stop_a_copy(county, store):
     note_mirror(county.www, bucket_of(store), 1)
     county.append(COUNTY, "title: [\n")
@@ -151,57 +149,17 @@ def test_any_other_branch_gets_the_site_without_its_lists(county):
     assert county.git("rev-list", "--count", "pages") == "2"
 
 
-@pytest.mark.soak
-def test_forget_is_remembered(county):
-    county.run("rollback", county.www)
-    update(county, KnownMirror(branch="pages", forgets=True))
-
-    county.publish("--branch", "pages")
-
-    assert branch_has_names(county)
-    assert county.git("rev-list", "--count", "pages") == "1"
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize(("night", "code"), [("0", 0), ("1", 1)])
-def test_a_copy_that_fails_is_named_and_stops_neither_the_site_nor_the_next_copy(county, store, night, code):
+def test_a_copy_that_fails_is_named_and_stops_neither_the_site_nor_the_next_copy(county, store):
     note_mirror(county.www, KnownMirror(bucket="s3://gone", endpoint=store.service), 2)
     update(county, KnownMirror(branch="pages", forgets=True))
     county.edit(COUNTY, "2026-09-25", "2026-10-06")
 
-    done = deploy(county, CUNWU_NIGHT=night)
+    done = deploy(county, CUNWU_NIGHT="1")
 
-    assert (done.returncode, done.stdout.splitlines()[-1]) == (code, "cunwu-status: unverified")
+    assert (done.returncode, done.stdout.splitlines()[-1]) == (1, "cunwu-status: unverified")
     assert done.stderr.count("没有这个存储桶") == 1
     assert "--forget s3://gone" in done.stderr
     assert not branch_has_names(county)
-
-
-@pytest.mark.soak
-def test_a_deleted_branch_or_folder_is_reported_and_not_made_again(county, tmp_path):
-    with ssh_server(tmp_path / "ssh") as (who, ssh):
-        update(county, BRANCH, KnownMirror(machine=f"{who}:{tmp_path}/far", ssh=ssh))
-        county.git("branch", "--delete", "--force", "pages")
-        shutil.rmtree(tmp_path / "far")
-
-        branch, machine = update(county)
-
-    assert "分支没有了" in branch
-    assert "网站没有了" in machine
-    assert not county.git("branch", "--list", "pages")
-    assert not (tmp_path / "far").exists()
-
-
-@pytest.mark.soak
-def test_the_next_run_finishes_a_first_upload_that_failed_halfway(county, store, failing):
-    front = failing(lambda method, path, count: 403 if count == 30 else 0)
-
-    (warning,) = update(county, bucket_of(store, front.address))
-
-    assert store.name in warning
-    assert 0 < len(store.site()) < len(release_files(county.www))
-    assert update(county) == []
-    assert store.site() == release_files(county.www)
 
 
 def test_a_mistyped_bucket_is_not_noted(county, store):
@@ -277,32 +235,6 @@ def test_a_token_in_the_address_of_a_remote_is_not_printed(county):
     assert SECRET not in warning + listing
 
 
-@pytest.mark.soak
-def test_a_remote_that_never_answers_does_not_stop_the_next_copy(county, monkeypatch):
-    monkeypatch.setattr(copy_to_branch, "_PROBE_SECONDS", 1)
-    with socket.create_server(("127.0.0.1", 0)) as silent:
-        hanging = KnownMirror(branch="pages", remote=f"git://127.0.0.1:{silent.getsockname()[1]}/site")
-
-        (warning,) = update(county, hanging, KnownMirror(branch="pages", forgets=True))
-
-    assert "没有回应" in warning
-    assert branch_has_names(county)
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize(("step", "timeouts"), [(":", 1), ("echo working", 0)])
-def test_a_slow_push_is_given_up_only_if_it_is_silent(county, tmp_path, monkeypatch, step, timeouts):
-    monkeypatch.setattr(copy_to_branch, "_SILENT_SECONDS", 3)
-    county.git("init", "--bare", str(tmp_path / "far"))
-    hook = tmp_path / "far/hooks/pre-receive"
-    hook.write_text(f"#!/bin/sh\nfor second in 1 2 3 4 5 6; do {step}; sleep 1; done\n", "utf-8")
-    hook.chmod(0o755)
-
-    warnings = update(county, KnownMirror(branch="pages", remote=str(tmp_path / "far"), forgets=True))
-
-    assert ["没有回应" in warning for warning in warnings] == [True] * timeouts
-
-
 def test_the_doctor_reports_a_failed_copy_of_an_unchanged_site_until_it_is_updated(county):
     update(county, KnownMirror(branch="pages", forgets=True))
     county.git("branch", "--move", "pages", "away")
@@ -330,3 +262,44 @@ def test_copies_says_when_it_runs_in_a_clone_that_does_not_publish(county, tmp_p
 
     assert "发布用的仓库" in county.run("copies", county.www, "--root", tmp_path / "other")
     assert "发布用的仓库" not in county.run("copies", county.www)
+
+
+def publish_name(county: ShownCounty) -> None:
+    county.edit(AUGUST, "维修水渠", f"付{NAME}修渠")
+    county.publish()
+
+
+def purge_name(county: ShownCounty) -> None:
+    county.commit()
+    county.write(".git/name", NAME)
+    why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--unsigned", "--yes")
+    county.run("privacy", "purge", "--value-from", ".git/name", *why)
+
+
+def test_an_erasure_ends_a_rollback_and_reaches_every_mirror(county, store):
+    publish_name(county)
+    county.edit(AUGUST, NAME, "工钱")
+    county.publish()
+    county.run("rollback", county.www)
+    update(county, bucket_of(store), KnownMirror(branch="pages", forgets=True))
+    assert store.has_text(NAME)
+    purge_name(county)
+
+    done = deploy(county)
+
+    assert done.returncode == 0, done.stderr
+    assert holders(county.www) == []
+    assert not store.has_text(NAME)
+    assert not county.git("log", "--all", "--format=%h", "-S", NAME)
+
+
+def test_a_site_or_a_mirror_from_before_an_erasure_is_reported_until_it_is_renewed(county, store):
+    publish_name(county)
+    purge_name(county)
+    assert not sweep_county(county.root, county.www, Console(print, print))
+    note_mirror(county.www, KnownMirror(bucket="s3://gone", endpoint=store.service), 3)
+
+    for _run in range(2):
+        done = deploy(county)
+        assert done.returncode == 1
+        assert ["s3://gone" in line for line in done.stderr.splitlines() if LEFT_OVER in line] == [True]

@@ -24,6 +24,8 @@ pytestmark = pytest.mark.usefixtures("credentials")
 @pytest.mark.parametrize(
     ("query", "host", "address"),
     [
+        ("", "oss-cn-chengdu.aliyuncs.com", "gongkai.oss-cn-chengdu.aliyuncs.com/xian/a.html"),
+        ("", "minio.example.invalid", "minio.example.invalid/gongkai/xian/a.html"),
         ("", "obs.cn-north-4.myhuaweicloud.com", "gongkai.obs.cn-north-4.myhuaweicloud.com/xian/a.html"),
         ("", "tos-s3-cn-beijing.volces.com", "gongkai.tos-s3-cn-beijing.volces.com/xian/a.html"),
         ("?style=host", "s3.example.invalid", "gongkai.s3.example.invalid/xian/a.html"),

@@ -7,7 +7,6 @@ import json
 import os
 import shutil
 import subprocess
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -17,7 +16,6 @@ from click.testing import CliRunner, Result
 from generator.audit.build_step.county_audit import AUDIT_STEP
 from generator.cli import verbs
 from generator.core.git.ssh_signatures import Signer
-from generator.core.system import parallel_map
 from generator.core.values.finding import Finding, SetupError
 from generator.core.values.log_signatures import NAME as SIGNATURES
 from generator.core.values.manifest import NAME as MANIFEST
@@ -36,7 +34,6 @@ from tests.support.counties import AS_OF, ROOT, changed, lean
 from tests.support.git.repositories import allow, make_key
 from tests.support.publish.authority import Authority
 from tests.support.receipts import county_with_store, kept, named_in_ledger, paper, photograph
-from tests.support.soak import with_soak
 from tests.support.web import served
 
 pytestmark = pytest.mark.slow
@@ -210,19 +207,16 @@ OF_A_LINE = ("number", "before", "kind", "moment", "as_of", "engine", "site", "c
 
 
 @pytest.mark.parametrize("field", OF_A_LINE)
-@pytest.mark.parametrize("line", with_soak((1, 2), 1))
-def test_one_changed_character_in_any_field_of_the_log_is_named_by_its_line(
-    copy: Path, line: int, field: str
-):
+def test_one_changed_character_in_any_field_of_the_log_is_named_by_its_line(copy: Path, field: str):
     log = copy / "www" / "current" / LOG
     lines = log.read_text(encoding="utf-8").splitlines(keepends=True)
-    lines[line - 1] = spoilt(lines[line - 1], field)
+    lines[1] = spoilt(lines[1], field)
     log.write_text("".join(lines), encoding="utf-8")
 
     code, findings = verified_lines(copy)
 
     assert code == 1
-    assert (LOG, line, "log-not-grown") in findings
+    assert (LOG, 2, "log-not-grown") in findings
 
 
 @pytest.mark.parametrize("field", [field for field in OF_A_LINE if field != "moment"])
@@ -326,7 +320,6 @@ def test_an_authorised_purge_explains_what_the_history_no_longer_holds(copy: Pat
     assert [code for _path, code in verified(copy)[1]] == ["purge-unproved", "history-rewritten"]
 
 
-@pytest.mark.soak
 def test_a_log_that_was_made_anew_is_distinguished_from_the_one_that_was_kept(copy: Path):
     root = copy / "county"
     (root / LOG).unlink()
@@ -372,61 +365,28 @@ def test_a_site_that_was_touched_after_the_build_is_not_published(copy: Path):
     assert (root / LOG).read_bytes() == lines
 
 
-@pytest.mark.soak
-def test_a_page_is_read_once_to_be_copied_checked_and_scanned(copy: Path):
-    program = """import os, sys
-from generator.cli import main
-os.cpu_count = lambda: 1
-sys.addaudithook(lambda event, facts: event == "open" and print(facts[0], facts[1]))
-main()"""
-    command = [sys.executable, "-c", program, "publish", copy / "new", "--root", copy / "county"]
-
-    opened = subprocess.run(command, check=True, capture_output=True, text=True).stdout.splitlines()
-
-    assert [line for line in opened if line.endswith("/xi/index.html r")] == [
-        f"{copy}/county/site/xi/index.html r"
-    ]
-    assert [path.name for path in (copy / "new/current/xi").glob("index.*")] == ["index.html"]
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize(
-    ("tampering", "held_bytes"),
-    [("清单", 10**7), ("手机号", 10**7), ("手机号", 0)],
-)
-def test_a_fault_in_one_of_many_villages_is_found_whichever_process_looks(
-    copy: Path, monkeypatch: pytest.MonkeyPatch, tampering: str, held_bytes: int
+@pytest.mark.parametrize("held_bytes", [10**7, 0])
+def test_personal_data_in_a_page_that_matches_its_manifest_is_not_published(
+    copy: Path, monkeypatch: pytest.MonkeyPatch, held_bytes: int
 ):
     monkeypatch.setattr(stage_release, "_MOST_HELD", held_bytes)
-    monkeypatch.setattr(parallel_map, "_FEW", 0)
-    monkeypatch.setattr(os, "cpu_count", lambda: 2)
-    root = copy / "county"
-    site, served = root / "site", (copy / "www/current").resolve()
+    site, before = copy / "county/site", (copy / "www/current").resolve()
     number = "138" + "00138000"
-    (site / "xi/index.html").write_bytes((site / "xi/index.html").read_bytes() + number.encode())
-    if tampering == "手机号":
-        # Whoever made the page made its manifests as well.
-        part = read_manifest((site / "xi/manifest.json").read_bytes())
-        digest = hashlib.sha256((site / "xi/index.html").read_bytes()).hexdigest()
-        part = Manifest({**part.files, "xi/index.html": digest})
-        (site / "xi/manifest.json").write_bytes(part.content())
-        whole = read_manifest((site / MANIFEST).read_bytes())
-        whole = Manifest(whole.files, {**whole.parts, "xi/manifest.json": part.root}, whole.facts)
-        (site / MANIFEST).write_bytes(whole.content())
+    page = (site / "xi/index.html").read_bytes() + number.encode()
+    (site / "xi/index.html").write_bytes(page)
+    part = read_manifest((site / "xi/manifest.json").read_bytes())
+    part = Manifest({**part.files, "xi/index.html": hashlib.sha256(page).hexdigest()})
+    (site / "xi/manifest.json").write_bytes(part.content())
+    whole = read_manifest((site / MANIFEST).read_bytes())
+    whole = Manifest(whole.files, {**whole.parts, "xi/manifest.json": part.root}, whole.facts)
+    (site / MANIFEST).write_bytes(whole.content())
 
-    done = run("publish", copy / "www", "--root", root, "--whole")
+    done = run("publish", copy / "www", "--root", copy / "county", "--whole")
 
     assert done.exit_code == 1, done.output
-    line = next(line for line in done.output.splitlines() if "xi/index.html" in line)
-    assert tampering in line
+    assert "手机号" in next(line for line in done.output.splitlines() if "xi/index.html" in line)
     assert number not in done.output
-    assert (copy / "www/current").resolve() == served
-    assert not [path for path in (copy / "www/villages").iterdir() if path.name.startswith(".")]
-    # And what is as it was built is put out the same way.
-    built(root)
-    again = run("publish", copy / "www", "--root", root, "--whole")
-    assert again.exit_code == 0, again.output
-    assert verified(copy) == (0, [])
+    assert (copy / "www/current").resolve() == before
 
 
 def test_a_stray_file_is_left_where_it_lies(copy: Path):

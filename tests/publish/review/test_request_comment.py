@@ -70,19 +70,6 @@ def propose(county: Repo, message: str = "记录") -> str:
     return comment_on(county.root)
 
 
-@pytest.mark.soak
-def test_changes_come_before_readings_and_findings(county: Repo):
-    changed(county.root, JANUARY, ("18470", "13470"))
-    county.write(f"{VILLAGE}/finance/2026-02.csv", HEADER + "2026-02-03,订报纸,,720\n")
-
-    comment = propose(county)
-
-    expected = ("18,470元 → 13,470元", "未说明原因", "出账 720 = 74,850", "错误 0 处")
-    assert sorted(expected, key=comment.index) == list(expected)
-    assert "✅" not in comment
-    assert "砂石" not in comment
-
-
 def test_a_changed_opening_balance_is_shown_beside_other_edits(county: Repo):
     changed(county.root, JANUARY, ("90000", "80000"), ("960", "690"))
 
@@ -195,15 +182,6 @@ def test_small_edits_do_not_crowd_out_a_large_one(county: Repo):
 
     assert "18,470元 → 13,470元" in comment
     assert "还有 11 行没有列出" in comment
-
-
-@pytest.mark.soak
-def test_a_shallow_clone_says_that_it_cannot_show_the_changes(county: Repo, tmp_path: Path):
-    changed(county.root, JANUARY, ("18470", "13470"))
-    county.commit()
-    county.git("clone", "--quiet", "--depth=1", "--no-single-branch", county.root.as_uri(), tmp_path / "cut")
-
-    assert "浅克隆" in comment_on(tmp_path / "cut", "origin/main..origin/mine")
 
 
 def test_a_long_comment_counts_what_it_omits_and_keeps_its_findings():

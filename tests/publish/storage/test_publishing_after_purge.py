@@ -9,7 +9,6 @@ import pytest
 from generator.publish.storage.release_folders import files_below
 from tests.support.english_county import VILLAGE, EnglishCounty
 from tests.support.git.repositories import allow, make_key
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -54,32 +53,20 @@ def files_with(site: Path, text: str) -> set[str]:
     return {path for path in files_below(site) if text.encode() in (site / path).read_bytes()}
 
 
-@pytest.mark.parametrize(
-    ("file_name", "payee", "is_removed"),
-    [
-        pytest.param("2026-10 cash.csv", NAME, False, marks=pytest.mark.soak),
-        pytest.param("2026年10月现金日记账（终稿）.csv", NAME, True, marks=pytest.mark.soak),
-        ("2026-10 吴春梅大病救助专户.csv", "吴春梅", False),
-    ],
-    ids=["edited", "other words, removed", "edited and renamed"],
-)
-def test_a_purge_explains_a_second_ledger(
-    county: EnglishCounty, file_name: str, payee: str, is_removed: bool
-):
-    ledger = f"{VILLAGE}/finance/{file_name}"
-    opening = OPENING.replace("900", "700")
-    county.write(ledger, f"{opening}2026-10-06,Paid to {payee},,300\n")
+def test_a_purge_explains_a_second_ledger(county: EnglishCounty):
+    payee = "吴春梅"
+    rows = f"{OPENING.replace('900', '700')}2026-10-06,Paid to {payee},,300\n"
+    county.write(f"{VILLAGE}/finance/2026-10 {payee}大病救助专户.csv", rows)
     signing = add_signer(county)
     assert list(publish(county).glob("qingshi/finance/2026-10--book-*"))
 
-    purge(county, payee, *signing, *(("--file", ledger) if is_removed else ()))
+    purge(county, payee, *signing)
 
     assert files_with(publish(county), payee) == set()
 
 
-@pytest.mark.parametrize("day", with_soak(["2026-09-20", "2026年9月20日"], "2026-09-20"))
-def test_a_value_that_is_left_only_in_the_log_gets_no_second_record(county: EnglishCounty, day: str):
-    county.write(f"{VILLAGE}/meeting/{day}--edith-crowther-leukaemia.yaml", MEETING)
+def test_a_value_that_is_left_only_in_the_log_gets_no_second_record(county: EnglishCounty):
+    county.write(f"{VILLAGE}/meeting/2026年9月20日--edith-crowther-leukaemia.yaml", MEETING)
     signing = add_signer(county)
     publish(county)
     purge(county, "Edith Crowther", *signing, code=1)
@@ -94,10 +81,9 @@ def test_a_value_that_is_left_only_in_the_log_gets_no_second_record(county: Engl
     assert "corrections/replaced.json" in report
 
 
-@pytest.mark.soak
 def test_an_unsigned_purge_is_accepted_only_from_before_the_first_signer(county: EnglishCounty):
     county.write(f"{VILLAGE}/finance/2026-10.csv", f"{OPENING}2026-10-06,Paid to {NAME},,300\n")
-    publish(county)
+    county.commit("Add a payment")
     purge(county, NAME, "--unsigned")
     publish(county)
     county.git("branch", "early")

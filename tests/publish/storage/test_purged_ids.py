@@ -174,7 +174,6 @@ def publish_by_pipeline(county: HookedServer) -> None:
     )
 
 
-@pytest.mark.soak
 def test_two_purges_after_a_pipeline_leave_no_replaced_id_in_public(tmp_path: Path):
     county = HookedServer(tmp_path)
     county.make()

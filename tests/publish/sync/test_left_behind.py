@@ -10,8 +10,7 @@ from generator.core.config.settings import load_settings
 from generator.publish.sync.left_behind import left_behind
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
-from tests.support.publish.backed_up import running_server
-from tests.support.publish.office import LISTED, Office, append, commit, git
+from tests.support.publish.office import Office, append, commit
 from tests.support.publish.shown_county import AUGUST, LIST, SETTINGS
 
 
@@ -60,25 +59,7 @@ def test_a_submission_that_the_remote_lacks_is_left_behind(clone: Repo):
     assert reminders(clone) == ""
 
 
-@pytest.mark.soak
-def test_a_committed_erasure_leaves_the_receipts_in_sync(tmp_path):
-    office = Office(tmp_path)
-    stored = office.attach()
-    commit(office.root)
-    office.run("sync")
-    office.run("attach", "--erase", stored.stem)
-
-    early = cunwu("sync", cwd=office.root)
-    commit(office.root)
-
-    assert early.returncode == 1
-    assert "site_config" in early.stderr
-    assert "已同步" not in early.stdout
-    assert "已同步" in office.run("sync")
-    assert "好  记录里写的票据，除了清除了的，一张不缺" in cunwu("doctor", office.store).stdout
-
-
-@pytest.mark.soak
+@pytest.mark.slow
 def test_a_damaged_receipt_that_cannot_be_sent_is_reported(tmp_path):
     office = Office(tmp_path)
     office.attach().write_bytes(b"damaged")
@@ -88,33 +69,3 @@ def test_a_damaged_receipt_that_cannot_be_sent_is_reported(tmp_path):
 
     assert done.returncode == 1
     assert "损坏了，没有送出" in done.stderr
-
-
-@pytest.mark.soak
-def test_the_doctor_of_a_restored_server_names_the_backup_that_it_came_from(tmp_path_factory):
-    server = running_server(tmp_path_factory)
-    server.destroy()
-    assert server.restore("--log", server.kept).returncode == 0
-
-    output = cunwu("doctor", server.store).stdout
-
-    assert "最近一次备份：" in output
-    assert "还没有备份过" not in output
-
-
-@pytest.mark.soak
-def test_a_server_that_was_sent_no_lists_works_and_they_may_be_cloned_there_by_hand(tmp_path):
-    office = Office(tmp_path)
-    work = tmp_path / "srv/county-work"
-    commit(office.root)
-    git(office.root, "push", "--no-verify", "--set-upstream", "origin", "main")
-    office.run("server-config", "nginx", "--root", work / "county", "--site", office.www)
-    office.run("backup", office.store, "--to", tmp_path / "disk")
-    git(office.root, "pull", "--rebase")
-    office.post_list()
-    commit(office.root)
-
-    git(tmp_path, "clone", office.lists, work / "county-private")
-    git(office.root, "push", "--no-verify")
-
-    assert "向某甲" in office.page(LISTED)

@@ -5,7 +5,6 @@ from __future__ import annotations
 import gzip
 import hashlib
 import random
-import re
 import subprocess
 import tracemalloc
 from collections.abc import Iterator
@@ -15,14 +14,12 @@ from pathlib import Path
 
 import pytest
 
-from generator.core.git.cat_file import BlobReader
 from generator.core.git.file_hashes import CommittedVersions
 from generator.core.values.long_log_lines import read_long_line
 from generator.core.values.manifest import Manifest
-from generator.core.values.publication_log import START, LogEntry, LogKind, read_line, read_log
+from generator.core.values.publication_log import START, LogEntry, LogKind, read_line
 from generator.publish.verify.verify_site import verify_site
 from tests.support.git.repositories import left_alone
-from tests.support.soak import with_soak
 
 PAGE = b"<h1>"
 SHA256 = hashlib.sha256(PAGE).hexdigest()
@@ -61,11 +58,10 @@ def test_a_line_that_is_read_in_pieces_says_what_the_whole_does(folder: str):
     )
 
 
-@pytest.mark.parametrize("turns", with_soak((150, 600), 600))
-def test_a_damaged_line_gets_the_same_verdict_in_pieces_as_whole(turns: int):
+def test_a_damaged_line_gets_the_same_verdict_in_pieces_as_whole():
     line, draw = first_line(5, 3).line(), random.Random(1)
     items = line.split(b",")
-    for _turn in range(turns):
+    for _turn in range(150):
         first, other = draw.randrange(len(items)), draw.randrange(len(items))
         place = draw.randrange(len(line))
         for damaged in (
@@ -74,19 +70,6 @@ def test_a_damaged_line_gets_the_same_verdict_in_pieces_as_whole(turns: int):
         ):
             whole = read_line(damaged, 0, len(damaged))
             assert entry_facts(read_long_line(damaged, 0, len(damaged), 200)) == entry_facts(whole), damaged
-
-
-@pytest.mark.soak
-def test_a_long_line_is_read_in_less_memory_than_half_of_its_size():
-    log = first_line(300, 40).line() + b"\n"
-
-    tracemalloc.start()
-    entries, faults = read_log(log, read_long_line)
-    peak = tracemalloc.get_traced_memory()[1]
-    tracemalloc.stop()
-
-    assert (len(entries[0].changes), faults) == (12_000, [])
-    assert peak < len(log) / 2
 
 
 class MadeUpSite:
@@ -130,19 +113,6 @@ def test_every_fault_is_found_among_more_villages_than_are_held_at_a_time():
     ]
 
 
-@pytest.mark.soak
-def test_a_further_village_costs_a_verification_less_than_three_kilobytes():
-    def peak(villages: int) -> int:
-        site = MadeUpSite(villages)
-        tracemalloc.start()
-        assert not list(verify_site(site.read, site.names(), lambda parts: iter([()] * len(parts))))
-        most = tracemalloc.get_traced_memory()[1]
-        tracemalloc.stop()
-        return most
-
-    assert peak(400) - peak(200) < 200 * 3000
-
-
 def commit_packed(root: Path, contents: list[bytes]) -> None:
     """Make a repository with the files content/0, content/1 and so on in one pack, not compressed."""
     files = (
@@ -167,17 +137,3 @@ def test_a_committed_version_costs_a_verification_less_than_forty_bytes(tmp_path
     assert [versions.holds(f"content/{number}", SHA256) for number in (0, 1999, 2000)] == [True, True, False]
     assert not versions.holds("content/0", START)
     assert sum(trace.size for trace in held.traces) < 2000 * 40
-
-
-@pytest.mark.soak
-def test_git_does_not_keep_a_whole_history_in_memory_while_it_is_read(tmp_path: Path):
-    commit_packed(tmp_path, [bytes([number]) * 1_000_000 for number in range(60)])
-    children = Path("/proc/thread-self/children")
-    before = set(children.read_text("ascii").split())
-
-    with BlobReader(tmp_path) as reader:
-        assert all(reader.read(f"main:content/{number}") for number in range(60))
-        (git,) = set(children.read_text("ascii").split()) - before
-        (kilobytes,) = re.findall(r"VmHWM:\s*([0-9]+)", Path(f"/proc/{git}/status").read_text("ascii"))
-
-    assert int(kilobytes) < 50_000

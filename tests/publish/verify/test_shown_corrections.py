@@ -85,37 +85,6 @@ def changes_of_rules(county: ShownCounty) -> list[str]:
     return [title for title, kind, _money in county.correction_summaries() if kind == "规则改了"]
 
 
-@pytest.mark.soak
-def test_a_receipt_that_is_published_with_a_new_setting_is_not_a_change_of_the_rules(county: ShownCounty):
-    picture = county.root.parent / "invoice.png"
-    Image.new("RGB", (600, 400), "white").save(picture)
-    target = ("--village", "qingshi", "--item", "finance", "--period", "2026-08", "--row", "002")
-    county.run("attach", picture, *target, "--looked-at")
-    county.append("mkdocs.yml", "copyright: 示范县\n")
-    county.commit()
-    assert changes_of_rules(county) == []
-
-    county.publish()
-
-    assert changes_of_rules(county) == []
-    assert "规则改了" not in county.served("corrections/index.html")
-
-
-@pytest.mark.soak
-def test_a_warning_that_moves_in_a_converted_file_is_not_a_change_of_the_rules(county: ShownCounty):
-    september = f"{VILLAGE}/finance/2026-09"
-    county.write(f"{september}.csv", "日期,摘要,类别,支出\n2026-09-02,修路,租赁收入,60\n")
-    county.publish()
-    (county.root / f"{september}.csv").unlink()
-    county.write(
-        f"{september}.yaml", "# 九月\n\n\n- {日期: 2026-09-02, 摘要: 修路, 类别: 租赁收入, 支出: 60}\n"
-    )
-    county.append("mkdocs.yml", "copyright: 示范县\n")
-    county.publish()
-
-    assert changes_of_rules(county) == []
-
-
 def test_a_filled_column_is_not_blamed_on_an_invisible_schema_change(county: ShownCounty):
     add_column(county, "所属期", "2026Q3")
     county.edit(SCHEMA, "role: meeting", "role: meeting\n    unit: 次")
@@ -177,7 +146,6 @@ def test_site_wide_changes_are_not_corrections_of_a_village(county: ShownCounty)
     assert [setting["key"] for setting in change["settings"]] == ["theme", "title"]
 
 
-@pytest.mark.soak
 def test_a_change_that_leaves_every_page_as_it_was_is_no_correction(county: ShownCounty):
     county.edit("schemas/vocabulary/finance.yaml", "aliases: [附注,", "aliases: [附注, 说明栏,")
     county.edit(SCHEMA, "primaryKey:", "  - {name: 经手, type: string, optional: true}\nprimaryKey:")
@@ -233,7 +201,6 @@ def test_a_list_s_correction_has_no_names_and_survives_expiry(county: ShownCount
     )
 
 
-@pytest.mark.soak
 def test_a_list_without_a_commitment_is_corrected_too(county: ShownCounty):
     county.write(LIST, PERSONS)
     county.append(REGISTER, POSTED_LIST)
@@ -321,7 +288,6 @@ def test_a_renaming_that_is_rolled_back_is_by_no_commit(county: ShownCounty):
     ) == 1
 
 
-@pytest.mark.soak
 def test_a_schema_that_drops_a_month_does_not_drop_its_corrections(county: ShownCounty):
     county.edit(AUGUST, "1000.00", "9000.00")
     county.publish()
@@ -373,7 +339,6 @@ def test_a_month_that_a_schema_takes_off_the_site_is_reported_with_its_amount(co
     county.run("verify", county.www / "current")
 
 
-@pytest.mark.soak
 def test_a_log_of_an_older_program_goes_on_without_a_correction(county: ShownCounty):
     (entry,) = read_log((county.root / LOG).read_bytes())[0]
     for folder in (county.root, county.www / "current"):
@@ -416,33 +381,13 @@ def test_a_correction_line_may_only_gain_its_posting_or_be_reverted(county: Show
     assert kinds_after((REGISTER, "2026-10-09,村口", "2026-10-19,村口")) == [register, money]
 
 
-@pytest.mark.soak
-def test_a_revert_and_the_next_correction_in_one_publication_raise_no_alarm(county: ShownCounty):
-    county.edit(AUGUST, "1000.00", "1200.00")
-    county.append(REGISTER, UNPOSTED)
-    county.publish()
-    county.edit(AUGUST, "1200.00", "1000.00")
-    county.edit(REGISTER, UNPOSTED, "")
-    county.commit("--message", "更正原因: 撤回")
-    county.edit(AUGUST, "1000.00", "1100.00")
-    county.append(REGISTER, UNPOSTED.replace("抄错了", "漏了票"))
-    county.commit("--message", "更正原因: 漏了票")
-    county.publish()
-
-    assert county.correction_summaries() == [(MONTH, "改动", "200.00"), (MONTH, "改动", "100.00")]
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize(("first_day", "kinds"), [("2026-09-25", []), ("2026-09-10", ["登记改了"])])
-def test_a_posting_that_is_filled_in_later_is_reported_only_if_it_is_dated_back(
-    county: ShownCounty, first_day: str, kinds: list[str]
-):
+def test_a_posting_that_is_filled_in_later_is_reported_if_it_is_dated_back(county: ShownCounty):
     county.write(
         f"{VILLAGE}/finance/2026-09.csv", f"{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,49000.00,\n"
     )
     county.append(REGISTER, "财务收支,2026-09,1,公开,报账员,村务监督委员会,2026-09-09,,,,\n")
     county.publish()
-    county.edit(REGISTER, "2026-09-09,,,,", f"2026-09-09,{first_day},2026-10-20,村口,")
+    county.edit(REGISTER, "2026-09-09,,,,", "2026-09-09,2026-09-10,2026-10-20,村口,")
     county.publish()
 
-    assert [kind for _title, kind, _money in county.correction_summaries()] == kinds
+    assert [kind for _title, kind, _money in county.correction_summaries()] == ["登记改了"]

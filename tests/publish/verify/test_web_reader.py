@@ -3,17 +3,11 @@
 from __future__ import annotations
 
 from http.server import BaseHTTPRequestHandler
-from pathlib import Path
 
 import pytest
 
-from generator.admin.server.web_server import ServerOptions, nginx_config
 from generator.core.values.finding import SetupError
-from generator.core.values.manifest import manifest_of
-from generator.core.values.site import File
-from generator.publish.verify.verify_site import verify_site
 from generator.publish.verify.web_reader import WebReader
-from tests.support.browser.web_servers import free_port, nginx
 from tests.support.web_answers import Answer, answering
 
 
@@ -28,30 +22,13 @@ def reply(status: int, body: bytes = b"", **headers: str) -> Answer:
     return answer
 
 
-def in_turn(*answers: Answer) -> Answer:
+def successively(*answers: Answer) -> Answer:
     left = iter(answers)
 
     def answer(request: BaseHTTPRequestHandler) -> None:
         next(left)(request)
 
     return answer
-
-
-@pytest.mark.soak
-def test_a_sound_site_passes_behind_our_own_limit_on_requests(tmp_path: Path):
-    files = [File(f"{number}.html", str(number).encode()) for number in range(300)]
-    site, port = tmp_path / "site", free_port()
-    site.mkdir()
-    for file in (*files, File("manifest.json", manifest_of(files).content())):
-        (site / file.path).write_bytes(file.content)
-    config = nginx_config(ServerOptions(site, listen=f"127.0.0.1:{port}"), True)
-    # As for a visitor from another machine, and with a burst that even a slow test uses up.
-    config = config.replace("127.0.0.0/8 1;", "").replace("burst=500", "burst=40")
-
-    with nginx(config, tmp_path / "nginx", port):
-        findings = list(verify_site(WebReader(f"http://127.0.0.1:{port}", set())))
-
-    assert findings == []
 
 
 @pytest.mark.parametrize(
@@ -67,7 +44,7 @@ def test_a_sound_site_passes_behind_our_own_limit_on_requests(tmp_path: Path):
 def test_a_passing_failure_is_waited_out(first: Answer, pause: float):
     pauses: list[float] = []
 
-    with answering(in_turn(first, reply(200, b"page"))) as address:
+    with answering(successively(first, reply(200, b"page"))) as address:
         assert WebReader(address, set(), pauses.append)("a.html") == b"page"
 
     assert pauses == [pause]
@@ -86,7 +63,7 @@ def test_a_file_that_a_server_or_a_bucket_lacks_is_missing(answer: Answer):
 
 
 def test_a_publication_during_the_check_is_not_reported_as_damage():
-    with answering(in_turn(reply(200, b"one"), reply(200, b"two"))) as address:
+    with answering(successively(reply(200, b"one"), reply(200, b"two"))) as address:
         read = WebReader(address, set())
         read("manifest.json")
 

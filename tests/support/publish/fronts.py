@@ -11,26 +11,19 @@ from typing import Any
 
 from tests.support.web import SHUTDOWN_POLL
 
-HANGS = -1
-
 
 @dataclass
 class Failing:
-    """A server in front of the real one; ``judge`` says for a request how it fails, 0 when it does not.
-
-    What it says HANGS of is not answered before the test is over.
-    """
+    """A server in front of the real one; ``judge`` says for a request how it fails, 0 when it does not."""
 
     server: ThreadingHTTPServer
     asked: list[tuple[str, str]] = field(default_factory=list)
-    over: threading.Event = field(default_factory=threading.Event)
 
     @property
     def address(self) -> str:
         return f"http://127.0.0.1:{self.server.server_address[1]}"
 
     def end(self) -> None:
-        self.over.set()
         self.server.shutdown()
         self.server.server_close()
 
@@ -52,9 +45,6 @@ def start_front(service: str, judge: Callable[[str, str, int], int], *, index_pa
             with lock:
                 front.asked.append((self.command, self.path))
                 status = judge(self.command, self.path, len(front.asked))
-            if status == HANGS:
-                front.over.wait(60)
-                return
             if status:
                 answer, headers = b"<Error><Code>Broken</Code></Error>", []
             else:

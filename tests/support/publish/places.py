@@ -5,7 +5,6 @@ from __future__ import annotations
 import signal
 import subprocess
 import sys
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -103,11 +102,3 @@ def kill_at(process: subprocess.Popen[bytes], delay: float) -> bool:
         process.wait()
         return True
     return False
-
-
-def seconds_of(place: Place, *words: str) -> float:
-    """Return how long a verb takes that is left alone."""
-    started = time.monotonic()
-    process = place.begin(*words)
-    assert process.wait() == 0
-    return time.monotonic() - started

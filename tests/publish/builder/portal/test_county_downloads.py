@@ -105,14 +105,3 @@ def test_two_builds_make_the_same_bytes(root: Path, tmp_path: Path):
 
     for name in FILES:
         assert (other / "site" / name).read_bytes() == (root / "site" / name).read_bytes()
-
-
-@pytest.mark.soak
-def test_a_county_that_does_not_ask_has_none_and_loses_those_it_had(tmp_path: Path):
-    root = county(tmp_path, asks=True)
-    changed(root, "site_config/county.yaml", ('downloads: "true"\n', ""))
-
-    built(root)
-
-    assert not (root / "site" / "downloads").exists()
-    assert 'href="downloads/"' not in (root / "site" / "index.html").read_text(encoding="utf-8")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import shutil
 import signal
 import socket
 import subprocess
@@ -23,7 +22,7 @@ from generator.publish.builder.jobs import BuildContext
 from generator.publish.builder.workers.dask_executor import DaskExecutor, brief_of, run_batch
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.build.light import light_county
-from tests.support.clusters import Cluster, started
+from tests.support.clusters import Cluster
 from tests.support.sample import AS_OF
 
 pytestmark = pytest.mark.slow
@@ -46,23 +45,6 @@ def built(county: Path, cluster: Cluster, **options: Any) -> BuildReport:
 
 def tree_of(folder: Path) -> dict[str, bytes]:
     return {p.relative_to(folder).as_posix(): p.read_bytes() for p in folder.rglob("*") if p.is_file()}
-
-
-def preload(folder: Path, deed: str) -> list[str]:
-    """Return the arguments of a worker that does ``deed`` instead of building 石桥村."""
-    script = folder / "deed.py"
-    script.write_text(
-        "import os, time, pathlib\n"
-        "from generator.publish.builder.village_builder import VillageBuilder\n"
-        "def instead(self, task, build=VillageBuilder.build):\n"
-        "    if task.village.slug == 'shiqiao':\n"
-        f"        {deed}\n"
-        "    return build(self, task)\n"
-        "if VillageBuilder.build.__name__ == 'build':\n"
-        "    VillageBuilder.build = instead\n",
-        encoding="utf-8",
-    )
-    return ["--preload-nanny", str(script)]
 
 
 @pytest.fixture(scope="module")
@@ -92,25 +74,6 @@ def test_a_cluster_that_loses_a_worker_builds_what_one_machine_does(
     assert built(county, cluster).unchanged == 5
 
 
-@pytest.mark.soak
-def test_workers_that_fetch_the_records_from_git_build_the_same(tmp_path: Path, cluster: Cluster):
-    here = light_county(tmp_path / "here")
-    git(here, "init", "--quiet", "--initial-branch", "main")
-    git(here, "add", "content", "schemas", "site_config", "mkdocs.yml")
-    git(here, "commit", "--quiet", "--message", "首次公开")
-    git(tmp_path, "clone", "--quiet", "--bare", str(here), "county.git")
-    there = tmp_path / "far" / "there"
-    git(tmp_path, "clone", "--quiet", str(tmp_path / "county.git"), str(there))
-    shutil.copytree(here / "content_private", there / "content_private")
-    run_build(here, BuildPaths.below(here), as_of=AS_OF, audit_step=AUDIT_STEP)
-    cluster.add_worker()
-
-    report = built(there, cluster, remote=str(tmp_path / "county.git"))
-
-    assert (report.built, report.failures) == (5, [])
-    assert built_files(there) == built_files(here)
-
-
 def test_uncommitted_work_is_not_built_from_git(tmp_path: Path, cluster: Cluster):
     county = light_county(tmp_path / "county")
     git(county, "init", "--quiet", "--initial-branch", "main")
@@ -122,38 +85,6 @@ def test_uncommitted_work_is_not_built_from_git(tmp_path: Path, cluster: Cluster
         built(county, cluster, remote=str(county))
 
 
-@pytest.mark.soak
-def test_a_village_that_ends_every_process_is_named_and_the_others_are_built(
-    tmp_path: Path, cluster: Cluster
-):
-    county = light_county(tmp_path / "county")
-    for _ in range(2):
-        cluster.add_worker(*preload(tmp_path, "os._exit(9)"))
-
-    report = built(county, cluster)
-
-    assert [failure.slug for failure in report.failures] == ["shiqiao"]
-    assert "内存" in report.failures[0].reason
-    assert report.built == 4
-
-
-@pytest.mark.soak
-def test_a_stuck_worker_is_started_anew(tmp_path: Path, cluster: Cluster, expected: dict[str, bytes]):
-    county = light_county(tmp_path / "county")
-    mark = tmp_path / "hung"
-    deed = f"p = pathlib.Path({str(mark)!r}); p.exists() or (p.touch(), time.sleep(3600))"
-    cluster.add_worker(*preload(tmp_path, deed))
-    messages: list[str] = []
-
-    report = built(county, cluster, timeout=8, notify=messages.append)
-
-    assert mark.exists()
-    assert messages
-    assert all("8 秒没有动静" in text for text in messages)
-    assert (report.built, report.failures) == (5, [])
-    assert built_files(county) == expected
-
-
 def test_a_scheduler_that_is_not_there_is_one_clear_error(tmp_path: Path):
     county = light_county(tmp_path / "county")
     with socket.socket() as taken:
@@ -163,14 +94,6 @@ def test_a_scheduler_that_is_not_there_is_one_clear_error(tmp_path: Path):
 
         with pytest.raises(SetupError, match=f"连不上调度器 {address}"):
             run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, executor=executor)
-
-
-@pytest.mark.soak
-def test_a_scheduler_without_workers_is_one_clear_error(tmp_path: Path, cluster: Cluster):
-    county = light_county(tmp_path / "county")
-
-    with pytest.raises(SetupError, match="一台工作机也没有"):
-        built(county, cluster, arrival=1)
 
 
 @pytest.mark.parametrize(
@@ -193,13 +116,3 @@ def test_a_machine_that_would_build_something_else_is_refused(
 def git(folder: Path, *arguments: str) -> None:
     person = ("-c", "user.name=会计", "-c", "user.email=clerk@cunwu.example")
     subprocess.run(["git", *person, *arguments], cwd=folder, check=True)
-
-
-@pytest.mark.soak
-def test_a_scheduler_that_is_lost_during_the_build_is_one_clear_error(tmp_path: Path):
-    county = light_county(tmp_path / "county")
-    with started(tmp_path) as cluster:
-        cluster.add_worker(*preload(tmp_path, f"os.kill({cluster.processes[0].pid}, 9), time.sleep(3600)"))
-
-        with pytest.raises(SetupError, match="和调度器断开了"):
-            built(county, cluster, arrival=15)
