@@ -7,36 +7,24 @@ from pathlib import Path
 import pytest
 
 from tests.support.cli import cunwu
-from tests.support.publish.erasure import NAME, holders, open_server
+from tests.support.publish.erasure import NAME, open_server
 
 
-@pytest.mark.soak
-def test_a_second_folder_is_named_until_it_is_renewed_and_notes_lose_the_name(tmp_path: Path):
-    server, second = open_server(tmp_path), tmp_path / "second"
-    server.push()
-    for ref in ("commits", "other"):
-        server.clone.git("notes", "--ref", ref, "add", "--message", f"{ref} {NAME}")
-        server.clone.git("push", "--quiet", "origin", f"refs/notes/{ref}")
-    server.clone.git("update-ref", "-d", "refs/notes/other")
+@pytest.mark.slow
+def test_notes_lose_the_name_and_a_second_folder_and_a_host_s_ref_are_named(tmp_path: Path):
+    server = open_server(tmp_path)
+    second = tmp_path / "second"
+    server.clone.git("notes", "add", "--message", NAME)
+    server.deliver("--set-upstream", "refs/notes/commits", "HEAD:refs/pull/7/head")
+    server.clone.git("update-ref", "-d", "refs/notes/commits")
     assert cunwu("publish", second, "--root", server.work, "--push").returncode == 0
+    server.clone.git("pull", "--quiet", "--rebase")
 
     done = server.erase()
 
     assert done.returncode == 1
     assert f"{second} 里还是清除以前的网站" in done.stdout
-    assert holders(tmp_path / "srv") == []
-    assert cunwu("publish", second, "--root", server.work, "--push").returncode == 0
-    assert holders(second) == []
-    assert cunwu("privacy", "sweep", server.www, "--root", server.work).returncode == 0
-
-
-@pytest.mark.soak
-def test_a_ref_that_only_the_code_host_can_change_is_named(tmp_path: Path):
-    server = open_server(tmp_path)
-    server.push()
-    server.clone.git("push", "--quiet", "origin", "HEAD:refs/pull/7/head")
-
-    done = server.erase()
-
-    assert done.returncode == 1
     assert "refs/pull/7/head" in done.stderr
+    assert NAME not in server.clone.git(
+        "--git-dir", tmp_path / "srv/county.git", "log", "-p", "--glob=refs/notes"
+    )

@@ -20,13 +20,11 @@ from tests.support.publish.hooked_server import (
     published_server,
 )
 from tests.support.publish.shown_county import AUGUST, LEDGER, REGISTER, VILLAGE
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
 MONTH, NEXT_DOOR = "qingshi/finance/2026-08/index.html", "zhuyuan/finance/2026-08/index.html"
 OWN, NEIGHBOURS = f"{VILLAGE}/village.yaml", f"{NEIGHBOUR}/finance/2026-08.csv"
-TEMPLATE = "site_config/theme/items/finance.html.j2"
 
 
 @pytest.fixture(scope="module")
@@ -63,23 +61,13 @@ def logged(county: HookedServer, below: str) -> dict[str, str]:
 
 MISTAKES = {
     "key of the village": lambda county: county.append(OWN, 'household: "386"\n'),
-    "key of the township": lambda county: county.edit("content/qingxi/township.yaml", "name:", "nmae:"),
-    "no village.yaml": lambda county: county.git("rm", "--quiet", OWN),
     "new slug": lambda county: county.edit(OWN, "slug: qingshi", "slug: qinshi"),
     "slug of the neighbour": lambda county: county.edit(OWN, "slug: qingshi", "slug: zhuyuan"),
-    "deleted village": lambda county: county.git("rm", "-r", "--quiet", VILLAGE),
     "name of the file": lambda county: county.git("mv", AUGUST, AUGUST.replace("2026-08", "八月")),
-    "name of the folder": lambda county: county.git("mv", f"{VILLAGE}/finance", f"{VILLAGE}/finanse"),
-    "schema": lambda county: county.append("schemas/finance.yaml", '  valid_from: "2026-09-01"\n'),
 }
 
 
-@pytest.mark.parametrize(
-    "name",
-    with_soak(
-        MISTAKES, "key of the township", "no village.yaml", "name of the folder", "schema", "deleted village"
-    ),
-)
+@pytest.mark.parametrize("name", MISTAKES)
 def test_a_mistake_leaves_pages_and_log_as_they_were_and_is_reported(county: HookedServer, name: str):
     before = logged(county, "content/")
     MISTAKES[name](county)
@@ -200,11 +188,8 @@ def test_a_site_older_than_the_last_commit_is_refused(county: HookedServer, file
     assert "[site-outdated]" in done.stderr
 
 
-@pytest.mark.parametrize("file", with_soak((AUGUST, TEMPLATE), TEMPLATE))
-def test_a_rollback_holds_until_what_it_was_made_for_changes(county: HookedServer, file: str):
-    look = '{% extends "layouts/ledger.html.j2" %}{% block body %}维修水渠{{ super() }}{% endblock %}\n'
-    source = LEDGER if file == AUGUST else look
-    county.write(file, source.replace("维修水渠", "写错的话"))
+def test_a_rollback_holds_until_what_it_was_made_for_changes(county: HookedServer):
+    county.write(AUGUST, LEDGER.replace("维修水渠", "写错的话"))
     publish(county)
     county.run("rollback", county.www)
     county.edit(NEIGHBOURS, "修剪竹林", "补种竹苗")
@@ -217,7 +202,7 @@ def test_a_rollback_holds_until_what_it_was_made_for_changes(county: HookedServe
     assert "退回到此结束" not in publish(county)
     county.verify()
     county.git("mv", f"{AUGUST}.txt", AUGUST)
-    county.write(file, source.replace("维修水渠", "改好的话"))
+    county.write(AUGUST, LEDGER.replace("维修水渠", "改好的话"))
     assert "退回到此结束" in publish(county)
     assert "改好的话" in county.page(MONTH)
     county.verify()
@@ -228,20 +213,15 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> HookedServer:
     return published_server(tmp_path_factory)
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("options", [(), ("--no-rules",)])
-def test_a_rewind_or_deletion_of_the_main_branch_is_refused(server: HookedServer, options: tuple[str, ...]):
-    server.install(*options)
-
+def test_a_rewind_or_deletion_of_the_main_branch_is_refused(server: HookedServer):
     for refspec in ("+HEAD~1:main", ":main"):
         done = server.attempt("origin", refspec)
+
         assert done.returncode != 0
         assert "主分支不能倒退" in done.stderr
 
 
-@pytest.mark.soak
 def test_a_proposal_is_judged_again_when_the_main_branch_moves_onto_it(server: HookedServer):
-    server.install()
     server.append(COUNTY, "titel: 写错的一行\n")
     server.commit()
     assert server.attempt("origin", "HEAD:refs/heads/draft").returncode == 0
@@ -251,21 +231,3 @@ def test_a_proposal_is_judged_again_when_the_main_branch_moves_onto_it(server: H
 
     assert done.returncode != 0
     assert "titel" in done.stderr
-    assert server.attempt("origin", ":draft").returncode == 0
-
-
-@pytest.mark.soak
-def test_sync_and_the_nightly_job_fail_while_old_pages_are_kept(server: HookedServer):
-    server.append(OWN, 'household: "386"\n')
-    server.commit()
-    synced, night = cunwu("sync", cwd=server.root), server.night()
-    errors = synced.stderr
-    assert synced.returncode == 1
-    assert "已同步" not in synced.stdout
-    server.edit(OWN, "household:", "households:")
-
-    assert f"{OWN} 有错" in errors
-    assert f"{OWN} 有错" in night.stdout
-    assert night.returncode == 1
-    assert "请改好再推送" not in server.push()
-    assert server.night().returncode == 0

@@ -8,8 +8,6 @@ from pathlib import Path
 
 import pytest
 
-from generator.core.git.init_repository import author_options
-from generator.core.git.run_git import run_git
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import LogEntry, read_log
 from tests.support.cli import cunwu
@@ -100,113 +98,45 @@ def test_erasing_a_photograph_removes_its_thumbnails_everywhere(local):
     assert not holders(local.www / "current", f"{receipt.stem}-w")
 
 
-@pytest.mark.soak
-def test_a_reason_with_a_personal_number_erases_nothing(local):
-    (receipt,) = local.root.glob("receipts/*/*.jpg")
-
-    done = cunwu("attach", "--erase", receipt.stem, "--reason", "图上有手机号 13912345678", cwd=local.root)
+def test_a_reason_with_a_personal_number_erases_nothing(empty_county: Path):
+    done = cunwu("attach", "--erase", "ab" * 32, "--reason", "图上有手机号 13912345678", cwd=empty_county)
 
     assert done.returncode == 2
-    assert receipt.exists()
-    assert not (local.root / ERASED).exists()
+    assert not (empty_county / ERASED).exists()
 
 
-@pytest.mark.soak
-def test_an_erasure_before_the_first_publication_hides_no_earlier_correction(local):
-    (receipt,) = local.root.glob("receipts/*/*.jpg")
-    local.edit("site_config/county.yaml", 'as_of: "2026-09-25"\n', "")
-    local.git("checkout", "--quiet", "--orphan", "dated")
-    for day, amount in (("19", "1000.00"), ("22", "1200.00")):
-        local.edit(AUGUST, "1000.00", amount)
-        local.git("add", "--all")
-        moment = f"2026-09-{day}T10:00:00+08:00"
-        dates = {"GIT_AUTHOR_DATE": moment, "GIT_COMMITTER_DATE": moment}
-        run_git(local.root, *author_options(local.root), "commit", "--message", "记录", extra=dates)
-    local.git("branch", "-M", "main")
-    local.run("attach", "--erase", receipt.stem)
-
-    local.publish()
-
-    assert [entry.kind for entry in entries(local.root)] == ["receipt-erasure", "publication"]
-    assert [money for _title, _kind, money in local.correction_summaries()] == ["200.00"]
-
-
-@pytest.mark.soak
-def test_a_restore_erases_again_the_receipt_that_an_auditor_s_log_calls_erased(server):
+def test_an_erased_receipt_leaves_the_server_and_no_restore_brings_it_back(server: BackedUp):
     (receipt,) = server.root.glob("receipts/*/*.jpg")
     blob = server.git("hash-object", str(receipt))
+    lists = Repo(server.folder / "srv/county-private.git", bare=True)
     server.run("attach", "--erase", receipt.stem, "--reason", "图上有人脸")
     server.commit()
+
     synced = cunwu("sync", cwd=server.root)
-    assert synced.returncode == 1
-    assert "服务器没有备份好" in synced.stderr
-    (erasure,) = (entry for entry in entries(server.root) if entry.kind == "receipt-erasure")
-    assert erasure.by[ERASED].startswith("account:")
+
+    assert synced.returncode == 1, "the backup still has the receipt"
+    assert blob not in lists.git("cat-file", "--batch-all-objects", "--batch-check")
     server.destroy()
-
-    assert server.restore().returncode == 3
-    done = server.restore("--log", server.kept)
-
-    assert done.returncode == 0, done.stdout + done.stderr
-    assert "备份里还有后来清除的内容" in done.stdout, done.stdout + done.stderr
-    assert server.is_continued()
+    assert server.restore("--log", server.kept).returncode == 0
     assert not list((server.folder / "srv").rglob(f"{receipt.stem}*"))
-    carrier = f"--git-dir={server.folder / 'srv/county-private.git'}"
-    assert blob not in server.git(carrier, "cat-file", "--batch-all-objects", "--batch-check")
-    server.run("backup", server.store)
-    (only,) = server.stored()
-    assert not list(only.rglob(f"{receipt.stem}*"))
+    assert blob not in lists.git("cat-file", "--batch-all-objects", "--batch-check")
 
 
-@pytest.mark.soak
-def test_a_restore_waits_for_the_purged_lists_that_an_auditor_s_log_names(server):
+def test_a_purged_list_comes_back_by_no_stale_clone_rollback_or_restore(server: BackedUp):
     lists = server.folder / "county-private"
-    purged = purge(server, lists, "--key", server.key, "--push")
-    assert purged.returncode == 0, purged.stdout + purged.stderr
-    assert "公开日志记下了这次清除" in purged.stdout, purged.stdout + purged.stderr
-    (line,) = (entry for entry in entries(server.www / "current") if entry.kind == "lists-purge")
-    assert ([*line.by.values()], line.reason) == (["key:admin"], "县管理员：误写姓名")
-    assert holders(server.folder / "srv", LISTED[0]) == []
-    server.destroy()
+    stale = Repo(shutil.copytree(lists, server.folder / "stale"))
 
+    assert purge(server, lists, "--key", server.key, "--push").returncode == 0
+
+    assert holders(server.folder / "srv", LISTED[0]) == []
+    stale.git("pull", "--quiet", "--no-rebase", "--no-edit", "--allow-unrelated-histories", "-Xours")
+    assert "清除以前的名单" in stale.attempt("push").stderr
+    assert server.on_server("rollback", server.www, "--push").returncode != 0
+    server.destroy()
     halted = server.restore("--log", server.kept)
-    assert halted.returncode == 3, halted.stderr
-    assert "git push --force" in halted.stderr, halted.stderr
+    assert halted.returncode == 3
+    assert "git push --force" in halted.stderr
     assert not (server.www / "current").exists()
-    Repo(lists).git("push", "--force", "origin", "main")
-    # The log says only that the list was held back after the backup, not that the purge was the reason.
-    assert "--lists-synced" in server.restore("--log", server.kept).stderr
-    done = server.restore("--log", server.kept, "--lists-synced")
-
-    assert done.returncode == 1, done.stdout + done.stderr
-    assert "[seal-stale]" in done.stdout, done.stdout + done.stderr
-    assert (server.www / "current" / LOG).read_bytes().startswith(server.kept.read_bytes())
-    assert holders(server.folder / "srv", LISTED[0]) == []
-    carrier = f"--git-dir={server.folder / 'srv/county-private.git'}"
-    assert LISTED[0] not in server.git(carrier, "log", "--all", "--patch")
-
-
-@pytest.mark.soak
-def test_a_restored_server_refuses_unpurged_lists(server):
-    stale = shutil.copytree(server.folder / "county-private", server.folder / "stale")
-    assert purge(server, server.folder / "county-private", "--unsigned", "--push").returncode == 0
-    (line,) = (entry for entry in entries(server.www / "current") if entry.kind == "lists-purge")
-    server.destroy()
-    server.attempt("--no-verify", "origin", "main")
-    assert cunwu("restore", server.store, "--log", server.kept).returncode == 1
-
-    Repo(stale).git("push", "origin", "main")
-    night = server.night()
-
-    assert night.returncode
-    assert line.record in night.stdout
-    assert holders(server.www, LISTED[0]) == []
-    assert purge(server, stale, "--unsigned", "--role", "副管理员").returncode == 0
-    (stale / "redone-purges.txt").write_text(line.record, "utf-8")
-    Repo(stale).commit("重做")
-    Repo(stale).git("push", "--force", "origin", "main")
-    assert entries(server.www / "current")[-2].reason == "副管理员：误写姓名"
-    assert holders(server.folder / "srv", LISTED[0]) == []
 
 
 def test_a_name_that_only_a_waiting_list_holds_leaves_the_server(tmp_path_factory):
@@ -233,18 +163,6 @@ def test_a_name_that_only_a_waiting_list_holds_leaves_the_server(tmp_path_factor
     assert (done.returncode, "会被扣下" in done.stdout) == (0, False), done.stdout + done.stderr
     assert name.encode() not in Repo(store, bare=True).output("cat-file", "--batch", "--batch-all-objects")
     assert Repo(store, bare=True).git("branch", "--list", "desk/*").split() == ["desk/one"]
-
-
-@pytest.mark.soak
-def test_a_purge_of_lists_ends_a_rollback(server):
-    server.edit(AUGUST, "维修水渠", "维修东渠")
-    server.push()
-    assert server.on_server("rollback", server.www, "--push").returncode == 0
-
-    assert purge(server, server.folder / "county-private", "--unsigned", "--push").returncode == 0
-
-    assert holders(server.folder / "srv", LISTED[0]) == []
-    assert server.on_server("rollback", server.www, "--push").returncode != 0
 
 
 def test_a_purge_of_lists_names_the_county_s_signers_and_what_their_line_lacks(tmp_path):

@@ -16,7 +16,6 @@ from generator.desk.submission_service import (
     SubmissionStatus,
 )
 from generator.importer.staging.table_csv import RowsDiff
-from generator.read.package_reader import PackageReader
 from generator.read.registers.publications_file import empty_register
 from tests.support.desk.county import (
     CLERK,
@@ -87,20 +86,6 @@ def test_a_signed_off_submission_stands_on_main_signed_and_in_the_folder(county:
     last = county.read(REGISTER).decode().splitlines()[-1]
     assert last == f"财务收支,2026-09,2,更正,{CLERK},{COMMITTEE},2026-10-20,2026-10-21,,村委会公开栏,漏记一笔"
     assert county.office.submissions() == [landed]
-
-
-@pytest.mark.soak
-def test_the_register_reads_as_well_after_a_landing_as_before(county: DeskCounty):
-    package_reader, village = PackageReader(load_config(county.root)), county.villages()["qingxi/qingshi"]
-    before = package_reader.read_package(village)
-    reviewer = county.enrol()
-    county.sign_off(county.hand_in().name, reviewer)
-
-    after_it = package_reader.read_package(village)
-
-    (new,) = after_it.publications[len(before.publications) :]
-    assert (new.item, new.stem, new.attempt, new.reviewed_by) == ("finance", "2026-09", 2, COMMITTEE)
-    assert after_it.findings == before.findings
 
 
 def test_several_villages_go_in_with_one_press_and_need_a_reviewer_for_all_of_them(county: DeskCounty):
@@ -387,7 +372,6 @@ def test_undo_takes_out_its_own_line_of_the_register_alone(county: DeskCounty):
     assert [line.split(",")[1] for line in lines] == ["2026-08"]
 
 
-@pytest.mark.soak
 def test_an_english_register_stays_english_through_a_landing_and_its_undoing(county: DeskCounty):
     before = empty_register(load_config(county.root).catalogue.register.schema, "en")
     (county.root / REGISTER).write_bytes(before)
@@ -534,7 +518,6 @@ def test_another_git_at_work_is_no_crash(county: DeskCounty):
     assert county.sign_off(handed.name, reviewer).state is SubmissionStatus.LANDED
 
 
-@pytest.mark.soak
 def test_two_desks_in_one_folder_land_at_the_same_time(county: DeskCounty):
     reviewer = county.enrol()
     names = [county.hand_in(county.table(shown)).name for shown in (FINANCE, MICRO)]

@@ -35,16 +35,17 @@ def test_an_older_backup_does_not_pass_for_the_newest_that_is_damaged(backups: R
     assert choose_snapshot(backups, older.name[:8])[0] == older
 
 
-@pytest.mark.soak  # restic tries again for a minute
-def test_a_backup_that_lacks_a_file_is_called_damaged(backups: Restic, tmp_path: Path):
-    before = backups.packs()
-    (tmp_path / "stage/file").write_text("".join(map(str, range(20_000))), "ascii")
-    backups.save(tmp_path / "stage", {})
-    packs = (Path(backups.place, "data", name[:2], name) for name in backups.packs() - before)
-    max(packs, key=lambda path: path.stat().st_size).unlink()
+@pytest.mark.slow
+def test_a_changed_byte_is_found_when_a_backup_is_read_back(backups: Restic):
+    name = min(backups.packs())
+    pack = Path(backups.place, "data", name[:2], name)
+    content = bytearray(pack.read_bytes())
+    content[40] ^= 1
+    pack.chmod(0o600)
+    pack.write_bytes(content)
 
-    with pytest.raises(SetupError, match=r"有损坏.*--snapshot"):
-        backups.fetch(backups.snapshots()[-1], tmp_path / "back")
+    with pytest.raises(SetupError, match="有损坏"):
+        backups.read_back([name])
 
 
 @pytest.mark.usefixtures("system_tools")

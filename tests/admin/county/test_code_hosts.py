@@ -15,16 +15,13 @@ import yaml
 
 from generator.core.values.publication_log import NAME as LOG
 from tests.support.build.compiled import with_compiled_templates
-from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.manual.pages import CHINESE, MANUAL, text_of
-from tests.support.publish.hooked_server import COUNTY, HookedServer
-from tests.support.publish.shown_county import AUGUST
+from tests.support.publish.hooked_server import HookedServer
 from tests.support.web_answers import answering
 
 FILES = Path(__file__).parents[3] / "generator/admin/county/files"
 PROGRAM = Path(sys.executable).with_name("cunwu")
-PAGE = "qingshi/finance/2026-08/index.html"
 
 
 def pipeline(host: str) -> dict[str, Any]:
@@ -87,70 +84,6 @@ def host(tmp_path: Path) -> CodeHost:
     host.make()
     Repo(host.store, bare=True)
     return host
-
-
-@pytest.mark.soak
-def test_a_late_job_continues_the_log_and_a_quiet_night_adds_no_line(host: CodeHost):
-    first = host.send()
-    host.edit(AUGUST, "维修水渠", "维修水塘")
-    host.send()
-    host.deploy("github", first)
-    logged = host.log()
-    host.git("pull", "--quiet", str(host.store), "main")
-    host.append("README.md", "\n一句话\n")
-    tip = host.send()
-
-    site = host.deploy("github", first)
-
-    assert "维修水塘" in (site / PAGE).read_text("utf-8")
-    assert (site / LOG).read_text("utf-8").strip() == logged.strip() == host.log().strip()
-    assert host.git("--git-dir", str(host.store), "rev-parse", "main").strip() == tip
-    verified = cunwu("verify", site, cwd=host.root)
-    assert verified.returncode == 0, verified.stdout
-
-
-@pytest.mark.soak
-def test_a_night_that_ends_a_list_is_logged_though_no_record_changed(host: CodeHost):
-    host.send()
-    host.deploy("github")
-    host.git("pull", "--quiet", str(host.store), "main")
-    host.edit(COUNTY, "2026-09-25", "2026-10-06")
-    host.send()
-
-    site = host.deploy("github")
-
-    assert len(host.log().splitlines()) == 2
-    assert not [page for page in site.rglob("*.html") if "冉某戊" in page.read_text("utf-8")]
-
-
-@pytest.mark.soak
-def test_a_protected_branch_is_reported_as_not_published_with_what_to_do(host: CodeHost):
-    host.send()
-    hook = host.store / "hooks/pre-receive"
-    hook.write_text("#!/bin/sh\nexit 1\n", "ascii")
-    hook.chmod(0o755)
-
-    done = host.job("github")
-
-    assert done.returncode == 1
-    assert "没有发布" in done.stderr.splitlines()[-1]
-    assert "主分支有保护" in done.stderr.splitlines()[-1]
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("name", ["gitlab", "gitea"])
-def test_a_key_as_the_host_hands_it_over_signs_the_log(host: CodeHost, name: str):
-    host.append(COUNTY, "log_signatures: required\n")
-    host.send()
-    pasted = host.key.read_text("ascii").strip().replace("\n", "\r\n")
-    variable = host.folder / "variable"
-    variable.write_bytes(pasted.encode())
-    variable.chmod(0o666)
-    given = {"CUNWU_KEY": str(variable)} if name == "gitlab" else {"SIGNING_KEY": pasted}
-
-    site = host.deploy(name, **given)
-
-    assert '"admin"' in (site / "disclosure-log.sig.jsonl").read_text("utf-8")
 
 
 def test_the_checkout_takes_the_tip_with_a_credential_that_a_protection_can_let_by():

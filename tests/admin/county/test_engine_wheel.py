@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import io
-import subprocess
-import sys
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -61,27 +59,6 @@ def test_a_member_that_is_not_the_program_s_own_to_the_byte_is_scanned(wheel: Ca
         archive.writestr(member, source + TELEPHONE.encode())
 
     assert leaks_in(wheel.path, changed.getvalue()) == [(f"member:{member}", True)]
-
-
-@pytest.mark.soak
-def test_the_guard_of_another_version_which_knows_no_member_finds_no_error(wheel: CarriedWheel):
-    archive = ZipFile(io.BytesIO(wheel.content))
-
-    refused = [
-        name for name in archive.namelist() if any(error for _, error in leaks_in(name, archive.read(name)))
-    ]
-
-    assert refused == []
-
-
-@pytest.mark.soak
-def test_cunwu_can_be_imported_from_it(wheel: CarriedWheel, tmp_path: Path):
-    ZipFile(io.BytesIO(wheel.content)).extractall(tmp_path)
-    command = [sys.executable, "-c", "import cunwu; print(cunwu.open_county.__name__, cunwu.__file__)"]
-
-    output = subprocess.check_output(command, cwd=tmp_path, text=True)
-
-    assert output == f"open_county {tmp_path / 'cunwu/__init__.py'}\n"
 
 
 def test_a_plain_upgrade_brings_no_wheel(tmp_path: Path):

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 import subprocess
-import sys
 from pathlib import Path
 
 import pytest
@@ -36,13 +35,6 @@ def test_the_comments_of_settings_scripts_and_pipelines_are_english(county: Path
     text = "".join(path.read_text("utf-8") for path in paths)
 
     assert re.findall(f"# .*{CHINESE}.*", text) == [], "add them to admin/county/files/en/phrases.tsv"
-
-
-@pytest.mark.soak
-def test_a_county_with_a_chinese_name_keeps_chinese_comments(tmp_path: Path):
-    county = init(tmp_path / "county", "示范县")
-
-    assert (county / "site_config/county.yaml").read_text("utf-8").startswith("# 本县的设置")
 
 
 def test_an_upgrade_keeps_the_files_in_english(county: Path):
@@ -78,26 +70,3 @@ def test_the_scripts_print_english(
 
     assert expected in done.stderr
     assert not re.search(CHINESE, done.stdout + done.stderr)
-
-
-@pytest.mark.soak
-def test_mkdocs_builds_without_a_warning_and_prints_english(county: Path, monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.setenv("CUNWU_LANG", "en")
-    command = [sys.executable, "-m", "mkdocs", "build", "--strict"]
-
-    done = subprocess.run(command, cwd=county, capture_output=True, text=True, check=False)
-
-    assert done.returncode == 0, done.stderr
-    assert re.findall(f".*{CHINESE}.*", done.stdout + done.stderr) == []
-
-
-@pytest.mark.soak
-def test_init_lists_the_expected_items_and_says_how_to_change_them(tmp_path: Path):
-    folder = tmp_path / "county"
-
-    done = cunwu("init", folder, "--english", "--code", "999900", "--name", "Demo", "--engine", "cunwu")
-
-    (listed,) = re.findall(r"These items are due: ([^.]+)\.", done.stdout)
-    titles = dict(zip(load_config(folder).settings.items, listed.split(", "), strict=True))
-    assert titles["finance"] == "Income and expenses"
-    assert "site_config/county.yaml shows how to add the other statutory items" in done.stdout

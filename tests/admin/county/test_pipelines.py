@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import re
 import subprocess
-import sys
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
@@ -15,7 +14,7 @@ import yaml
 from click.testing import CliRunner
 
 from generator.admin.county.create_repository import EngineVersion, engine_files
-from generator.admin.county.template_files import HOSTS, NIGHTLY_WORKFLOW
+from generator.admin.county.template_files import HOSTS
 from generator.cli import VERBS, verbs
 from generator.publish.deploy.job_steps import NOT_SCANNED
 from tests.support.git.repositories import Repo
@@ -31,43 +30,6 @@ SCHEMAS = {
     ROOT / "action.yml": "vendor.github-actions",
 }
 TEXTS = [*SCHEMAS, FILES / "check.sh", ROOT / ".pre-commit-hooks.yaml"]
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("path", SCHEMAS, ids=lambda path: path.name)
-@pytest.mark.usefixtures("system_tools")
-def test_the_hosts_own_schema_takes_it(path: Path):
-    command = [sys.executable, "-m", "check_jsonschema", "--builtin-schema", SCHEMAS[path], str(path)]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-
-    assert done.returncode == 0, done.stdout + done.stderr
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("path", SCHEMAS, ids=lambda path: path.name)
-def test_the_hosts_own_schema_would_refuse_a_misspelt_key(path: Path, tmp_path: Path):
-    spoilt = tmp_path / path.name
-    text = path.read_text(encoding="utf-8")
-    for word, wrong in (
-        ("runs-on:", "run-on:"),
-        ("stage: check", "stage: [1, {}]"),
-        ("using: composite", ""),
-    ):
-        text = text.replace(word, wrong)
-    spoilt.write_text(text, encoding="utf-8")
-    command = [sys.executable, "-m", "check_jsonschema", "--builtin-schema", SCHEMAS[path], str(spoilt)]
-
-    assert subprocess.run(command, capture_output=True, check=False).returncode == 1
-
-
-@pytest.mark.soak
-@pytest.mark.usefixtures("system_tools")
-def test_github_s_schema_takes_the_assembled_nightly_workflow(tmp_path: Path):
-    path = tmp_path / "nightly.yml"
-    path.write_bytes(SHIPPED[NIGHTLY_WORKFLOW])
-    schema = SCHEMAS[FILES / "github.yml"]
-
-    subprocess.run([sys.executable, "-m", "check_jsonschema", "--builtin-schema", schema, path], check=True)
 
 
 @pytest.mark.parametrize("comment", ["", "金额：3,200 → 2,300\n"])

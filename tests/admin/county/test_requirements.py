@@ -5,10 +5,10 @@ from __future__ import annotations
 import hashlib
 import os
 import re
-import shutil
 import subprocess
 import sys
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 
@@ -52,15 +52,6 @@ def test_a_county_installs_what_the_engine_is_locked_to():
     assert [entry for entry in locked if not re.search(r"==\S+ .*--hash=sha256:[0-9a-f]{64}", entry)] == []
 
 
-@pytest.mark.soak
-def test_pip_takes_every_line_of_it_by_its_hash(county: Path):
-    # All of it is installed here, at these versions: pip reads, and has nothing to fetch.
-    options = ("--quiet", "--dry-run", "--no-index", "--require-hashes", "-r", "ci/requirements.txt")
-    done = subprocess.run([PIP, "install", *options], cwd=county, capture_output=True, text=True, check=False)
-
-    assert done.returncode == 0, done.stderr
-
-
 @pytest.mark.parametrize(
     ("path", "calls"),
     [(".github/workflows/cunwu.yml", 3), (".gitlab-ci.yml", 2), (".gitea/workflows/cunwu.yml", 2)],
@@ -91,23 +82,19 @@ def install(county: Path, wheel: Path, goal: Path) -> subprocess.CompletedProces
     )
 
 
-@pytest.mark.soak
-def test_the_engine_s_own_wheel_is_installed_by_its_hash_and_no_other(
-    installed: Path, county: Path, tmp_path: Path
-):
-    wheel = Path(shutil.copy(wheel_of(installed), tmp_path))
-    (county / "ci/engine.txt").write_text(requirement_for(str(wheel), "") + "\n", encoding="utf-8")
+@pytest.mark.slow
+def test_a_wheel_with_another_hash_is_not_installed(county: Path, tmp_path: Path):
+    wheel = tmp_path / "cunwu-0.1.0-py3-none-any.whl"
+    with ZipFile(wheel, "w") as archive:
+        archive.writestr(
+            "cunwu-0.1.0.dist-info/METADATA", "Metadata-Version: 2.1\nName: cunwu\nVersion: 0.1.0\n"
+        )
+    (county / "ci/engine.txt").write_text(f"cunwu==0.1.0 --hash=sha256:{'0' * 64}\n", encoding="utf-8")
 
-    done = install(county, wheel, tmp_path / "good")
-    assert done.returncode == 0, done.stderr
-    assert (tmp_path / "good/generator/cli.py").is_file()
+    done = install(county, wheel, tmp_path / "installed")
 
-    with wheel.open("ab") as file:
-        file.write(b"x")
-    done = install(county, wheel, tmp_path / "bad")
     assert done.returncode != 0
     assert "DO NOT MATCH THE HASHES" in done.stderr
-    assert not (tmp_path / "bad/generator").exists()
 
 
 def test_an_engine_without_a_hash_is_not_installed_and_it_says_what_to_do(

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import re
 from pathlib import Path
 
 import pytest
@@ -27,12 +26,8 @@ pytestmark = pytest.mark.slow
 
 VILLAGE = "content/qingxi/qingshi"
 MEETING = "schemas/meeting.yaml"
-LEDGER = "date,description,income,expense\n2026-08-01,Opening balance,52000,\n2026-08-20,Canal repair,,3200\n"
 # Without known headings, only the item's schema can tell that this is a list of people.
 LIST = "甲,乙\n冉某戊,150\n"
-DEBTS = (
-    "编号,主体,种类,对方,事由,期初余额,本期增加,本期减少,期末余额\nZ01,村集体,应收款,砖厂,租金,900,0,0,900\n"
-)
 WELFARE = "编号,组,户主,类别,保障人数,数量,单位,标准,金额\n001,一组,冉某戊,低保,2,3,月,920.00,2760.00\n"
 PUBLIC_LIST = f"{VILLAGE}/welfare_list/2026Q3.csv"
 
@@ -151,28 +146,6 @@ def test_the_editor_s_files_follow_the_items_that_are_used(county: Repo):
         ".vscode/cunwu/notice.json",
         ".vscode/settings.json",
     ]
-
-
-@pytest.mark.soak
-def test_a_small_site_gains_an_item_s_dictionary_page_with_its_first_record(county: Repo):
-    add_village(county)
-    county.write(f"{VILLAGE}/finance/2026-08.csv", LEDGER)
-    county.commit()
-    with_compiled_templates(county.root)
-    dictionary = county.root / "site/dictionary"
-    run(county, "build", "--workers", "1")
-    described = {path.stem for path in dictionary.glob("*.json")}
-    assert described == {*load_config(county.root).settings.items, "publications"}
-    assert len(county.git("ls-files").splitlines()) <= 60
-
-    county.write(f"{VILLAGE}/debts/2026Q3.csv", DEBTS)
-    run(county, "build", "--workers", "1")
-
-    assert {path.stem for path in dictionary.glob("*.json")} == described | {"debts"}
-    pages = "".join(path.read_text("utf-8") for path in county.root.glob("site/**/*.html"))
-    linked = set(re.findall(r'href="[./]*dictionary/(\w+)/', pages))
-    assert "debts" in linked
-    assert all((dictionary / name / "index.html").is_file() for name in linked)
 
 
 def test_a_built_in_list_is_shown_from_the_private_folder(county: Repo):

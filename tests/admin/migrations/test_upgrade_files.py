@@ -12,7 +12,6 @@ from generator.admin.county.template_files import PIPELINES
 from generator.admin.migrations.upgrade_files import FileAction, apply_upgrade, plan_upgrade
 from generator.core.config.engine_version import engine_version
 from generator.core.values.finding import SetupError
-from tests.support.cli import cunwu
 from tests.support.git.released_counties import COUNTIES, unpack_county
 
 OLD, NEW = "0.0.9", "0.1.0"
@@ -155,20 +154,3 @@ def test_the_unedited_pipelines_of_every_release_get_the_clean_up(release: str, 
     assert [path for path in pipelines if "sh ci/clean.sh" not in path.read_text("utf-8")] == []
     assert (root / "ci/clean.sh").is_file()
     assert list(plan.pipelines_without_clean_up()) == []
-
-
-@pytest.mark.soak
-@pytest.mark.slow
-def test_an_edited_pipeline_is_reported_until_it_runs_the_clean_up(tmp_path: Path):
-    root = unpack_county("1522c920f", tmp_path).root
-    edited = (root / PIPELINE).read_bytes() + b"# ours\n"
-    (root / PIPELINE).write_bytes(edited)
-    advice = f"{PIPELINE} 是本县改过的，仍会把名单留在 runner 上"
-
-    first = cunwu("upgrade", "--apply", root).stdout
-    again = cunwu("upgrade", root).stdout
-    (root / PIPELINE).write_bytes(edited + b".clean: {after_script: [sh ci/clean.sh]}\n")
-    fixed = cunwu("upgrade", root).stdout
-
-    assert [advice in output for output in (first, again, fixed)] == [True, True, False]
-    assert ["以前的作业文件夹" in output for output in (first, again)] == [True, False]

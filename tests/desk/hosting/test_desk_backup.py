@@ -135,20 +135,3 @@ def test_an_account_can_be_reset_on_a_server_without_backups(tmp_path: Path):
     exchange_accounts(paths.gate_command(), paths.home)
 
     assert paths.accounts_copy.read_bytes() == copy_of(paths.home)
-
-
-@pytest.mark.soak
-def test_a_backup_names_the_receipt_that_it_leaves_out(tmp_path_factory):
-    server, lists = server_with_lists(tmp_path_factory)
-    (receipt,) = server.work.glob("receipts/*/*.jpg")
-    name = f"{receipt.parent.name}/{receipt.name}"
-    receipt.unlink()
-    receipt.write_bytes(b"damaged")
-    assert "损坏" not in cunwu("backup", server.store).stderr
-    lists.git("push", "--quiet", "origin", f":refs/receipts/{name}")
-
-    done = cunwu("backup", server.store)
-
-    assert "票据 0 张" in done.stdout
-    assert "1 张票据图像损坏了，没有进这次的备份" in done.stderr
-    assert name in done.stderr

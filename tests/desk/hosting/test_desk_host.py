@@ -63,7 +63,6 @@ def front(kind: str, folder: Path, desk_port: str) -> Iterator[Front]:
         yield Front(port, certificate, folder / kind)
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("kind", ["nginx", "caddy"])
 def test_the_desk_learns_the_real_address_and_its_own_host_and_gets_a_large_file(kind: str, tmp_path: Path):
     with served(tmp_path, Echo) as address, front(kind, tmp_path, address.split(":")[2][:-1]) as server:
@@ -76,7 +75,6 @@ def test_the_desk_learns_the_real_address_and_its_own_host_and_gets_a_large_file
     assert (arrived["x-forwarded-for"], arrived["x-forwarded-proto"]) == (["127.0.0.1"], ["https"])
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize("kind", ["nginx", "caddy"])
 def test_the_web_server_handles_errors_without_logging_invitations(kind: str, tmp_path: Path):
     with front(kind, tmp_path, str(free_port())) as server:

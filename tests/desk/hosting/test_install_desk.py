@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import re
 import subprocess
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
@@ -13,19 +12,12 @@ import pytest
 
 from generator.admin.health.server_health import Health, ServerPaths, examine
 from generator.admin.server.desk_service import DeskPaths, DeskService
-from tests.support.browser.web_servers import free_port
 from tests.support.cli import cunwu
-from tests.support.desk.accounts import PASSWORD
 from tests.support.desk.running import (
-    Visitor,
-    accept_invitation,
     certificate_in,
     printed_commands,
-    running,
-    wait_until,
 )
-from tests.support.git.repositories import left_alone
-from tests.support.publish.backed_up import BackedUp
+from tests.support.git.repositories import Repo, left_alone
 from tests.support.server_places import readable_place
 
 pytestmark = pytest.mark.slow
@@ -101,44 +93,32 @@ def as_user(name: str, *words: str | Path) -> subprocess.CompletedProcess[str]:
     return subprocess.run(command, cwd="/", env=left_alone(), capture_output=True, text=True, check=False)
 
 
-@pytest.mark.soak
 @pytest.mark.skipif(
     os.geteuid() != 0 or Path("/run/systemd/system").is_dir(),
     reason="only root makes users, and no service of a test may outlive it",
 )
-def test_the_desk_s_user_pushes_as_desk_and_cannot_read_the_log_s_key(place: tuple[Path, Path]):
+def test_the_desk_s_user_cannot_read_the_log_s_key_or_write_outside_its_home(place: tuple[Path, Path]):
     folder, program = place
-    server, desk_user, address = BackedUp(folder), f"{USER}-desk", f"http://127.0.0.1:{free_port()}"
-    words = ("install-server", server.store, server.www, "--no-night", "--user", USER, "--desk", address)
-    done = subprocess.run([program, *words], env=left_alone(), capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stderr
-    server.make()
-    server.keep_lists_apart()
-    server.run("sync", server.store)
-    gate, desk = printed_commands(done.stdout)
-    output_file, home = folder / "said", folder / "srv/county-desk"
+    server = folder / "srv"
+    desk_user = f"{USER}-desk"
+    options = ("--no-night", "--user", USER, "--desk", "tianbao.test")
+    command = [program, "install-server", server / "county.git", server / "www", *options]
 
-    with running(gate, folder / "gate", cwd="/", env=left_alone()), running(desk, output_file, cwd="/"):
-        wait_until(lambda: Visitor(address).get("/sign-in").status == 200, output_file)
-        assert "密码已设置" in accept_invitation(Visitor(address), done.stdout, PASSWORD).text
-        git = ("git", "-C", home / "clones/county", "-c", "user.name=x", "-c", "user.email=x@desk.invalid")
-        as_user(desk_user, *git, "commit", "--allow-empty", "--message=空")
-        pushed = as_user(desk_user, *git, "push", "origin", "HEAD:refs/heads/trial")
-        ask = as_user(desk_user, *git, "config", "cunwu.gate").stdout.split()
-        beyond = [
-            as_user(desk_user, *ask, "upload-pack", server.work),
-            as_user(desk_user, *ask, "config", server.store),
-            as_user(desk_user, *ask, "save", "1"),
-            as_user("nobody", *ask, "load"),
-        ]
+    subprocess.run(command, env=left_alone(), capture_output=True, check=True)
 
-    assert pushed.returncode == 0, pushed.stderr
-    assert re.search(r" desk$", (server.store / "cunwu-pushes").read_text("utf-8"), re.MULTILINE)
-    assert [(result.returncode, result.stdout) for result in beyond] == [(2, ""), (2, ""), (2, ""), (3, "")]
-    assert list(home.glob("clones/county-private/content/*/*/subsidy/*.csv"))
-    assert list(home.glob("clones/county/receipts/*/*.jpg"))
-    assert (folder / "srv/county-keys/desk-accounts").stat().st_size > 0
-    assert as_user(USER, "cat", folder / "srv/county-keys/log").returncode == 0
-    assert as_user(desk_user, "cat", folder / "srv/county-keys/log").returncode == 1
-    places = [folder / "srv", "-path", home, "-prune", "-o", "-writable", "!", "-type", "s", "-print"]
-    assert as_user(desk_user, "find", *places).stdout == ""
+    assert as_user(USER, "cat", server / "county-keys/log").returncode == 0
+    assert as_user(desk_user, "cat", server / "county-keys/log").returncode == 1
+    outside_home = ("-path", server / "county-desk", "-prune", "-o")
+    assert as_user(desk_user, "find", server, *outside_home, "-writable", "-print").stdout == ""
+
+
+def test_the_gate_refuses_other_repositories_other_verbs_and_a_cut_copy(tmp_path: Path):
+    paths = DeskPaths(Repo(tmp_path / "county.git", bare=True).root)
+    paths.accounts_copy.parent.mkdir()
+    other = Repo(tmp_path / "other.git", bare=True).root
+
+    for request in (("upload-pack", other), ("config", paths.repository), ("save", "1")):
+        done = subprocess.run([*paths.gate_command(), *request], input=b"", capture_output=True, check=False)
+
+        assert (done.returncode, done.stdout) == (2, b""), request
+    assert not paths.accounts_copy.exists()

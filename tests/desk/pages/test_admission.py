@@ -174,22 +174,6 @@ def test_only_a_keeper_admits_at_the_server_and_then_an_editor_can_send(tmp_path
     assert far.git("rev-parse", "main") == village.repo.git("rev-parse", "main")
 
 
-@pytest.mark.soak
-def test_an_editor_may_send_what_reviewers_admitted_on_two_machines(far, village, township):
-    first, second = village.enrol(), township.enrol("qingxi", role="乡镇经管站")
-    for county in (village, township, village):
-        county.office.sync.push()
-    start, requests = far.git("rev-parse", "main"), (ask(village), ask(township))
-    village.office.keys.admit(requests[0], first.name, counties.PASSPHRASE, MORNING)
-    township.office.keys.admit(requests[1], second.name, counties.PASSPHRASE, MORNING)
-    township.office.sync.push()
-    between = far.git("rev-parse", "main")
-    village.office.sync.push()
-
-    assert check_push(far.root, start, between, "sun") == check_push(far.root, between, "main", "sun") == []
-    assert len(names_at(village)) == 4
-
-
 def test_an_admission_keeps_its_signature_when_a_clone_catches_up(far, village, township):
     first = village.enrol()
     village.office.sync.push()

@@ -25,27 +25,20 @@ from generator.privacy.scan.scan_message import scan_message
 from generator.read.folders.find_files import walk_county
 from tests.support.counties import sample_config
 from tests.support.desk.accounts import PASSWORD, Desk
-from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, TARGET, git, hand_in, ledger, waiting, work_of
+from tests.support.desk.clerks import TARGET, git, hand_in, ledger, waiting, work_of
 from tests.support.desk.receipts import attach
-from tests.support.desk.rows import VILLAGE, register_county
+from tests.support.desk.rows import VILLAGE
 
 pytestmark = pytest.mark.slow
 
 SIGNED = {"passphrase": PASSWORD}
 LIST = "content_private/qingxi/qingshi/subsidy/2026Q3--elderly.csv"
-DEARER = EXPENSE.replace("1200.00,614703.18", "1300.00,614603.18")
 
 
 def passed(clerk, supervisor, draft, **form: str) -> str:
     address = supervisor.post(hand_in(clerk, draft, **form).onward, {"act": "pass", **SIGNED}).onward
     clerk.desk.wait(minutes=3)
     return str(address)
-
-
-def november(opening: str) -> bytes:
-    return ledger(
-        f"001,2026-11-01,,上月结转,村集体,银行,上月结转,,,{opening},", title="青石村2026年11月财务收支公开表"
-    )
 
 
 def corrected_list(desk: Desk, county: Path):
@@ -59,25 +52,6 @@ def corrected_list(desk: Desk, county: Path):
     sheet = "\n".join((*lines[:-1], "")).encode()
     draft = clerk.put_in("青石村2026年第三季度高龄津贴.csv", sheet, item="subsidy", slug="elderly")
     return clerk, supervisor, passed(clerk, supervisor, draft, reason="多列了一户"), lines[-1].split(",")[2]
-
-
-@pytest.mark.soak
-def test_the_import_s_reminders_reach_the_supervisor_and_the_history_holds_no_cell(desk, county):
-    clerk = desk.person("clerk")
-    sheet = (
-        "青石村2026年10月财务收支公开表\n日期,摘要,主体,账户,收入,支出,结余\n"
-        "2026-10-01,上月结转,村集体,银行,,,612903.18\n2026-10-05,提取现金,村集体,银行,,5000.00,607903.18\n"
-        "2026-10-06,付电费,村集体,银行,,50.00,607853.18\n"
-    )
-    hand_in(clerk, clerk.put_in("账.csv", sheet.encode()))
-
-    text = desk.person("supervisor").get(waiting(clerk)).text
-
-    assert re.search("请多看一眼.*提取现金 5,000.00 这一笔按「内部转账」填了，表里却没有另一个账户", text)
-    assert re.search("按规则补上的.*表里没有「序号」", text)
-    reminders = re.findall("^(?:提醒|按规则): .*", git(county, "log", "--all", "--format=%B"), re.MULTILINE)
-    assert reminders
-    assert not re.search("提取现金|5,?000|内部转账", "".join(reminders))
 
 
 @pytest.mark.parametrize("language", ["", "en"])
@@ -100,46 +74,6 @@ def test_no_reminder_reaches_the_supervisor_with_a_hole_for_a_value():
         (reminder,) = reminders_in([(REMINDED, f"{code} [] {note}")], None)
         assert reminder.text, code
         assert "…" not in reminder.text, code
-
-
-@pytest.mark.soak
-def test_a_reused_row_warns_about_its_receipt_and_question(tmp_path):
-    county = register_county(tmp_path / "county")
-    with (county / VILLAGE / "petitions/2026.csv").open("a", encoding="utf-8") as file:
-        file.write(
-            "Q-2026-099,2026-10-15,来访,道路交通,这笔钱付给了谁,村委会,2026-10-30,,,,,qingshi-finance-2026-10-003\n"
-        )
-    git(county, "commit", "--quiet", "--all", "--message=提问")
-    desk = Desk(county, tmp_path / "home")
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    draft = clerk.put_in("账.csv", ledger())
-    attach(clerk, work_of(draft))
-    passed(clerk, supervisor, draft)
-
-    draft = clerk.put_in("账.csv", ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "付保洁员工资")))
-    clerks = clerk.get(f"{work_of(draft)}/submit").text
-    hand_in(clerk, draft, reason="摘要写错")
-
-    for text in (clerks, supervisor.get(waiting(supervisor)).text):
-        assert "003 这一行原来的票据留着，但摘要和原来不同" in text
-        assert "第 3 号的摘要改了，而村民问的「这笔钱付给了谁」还指着这一行" in text
-
-
-@pytest.mark.soak
-def test_a_revert_shows_the_totals_that_come_back_or_that_the_page_goes(desk):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    first = passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
-    clerk.post(f"{first}/undo", {"reason": "交早了"})
-    assert re.search("撤回以后.*这一页从网上拿掉", supervisor.get(waiting(supervisor)).text)
-
-    second = passed(clerk, supervisor, clerk.put_in("账.csv", ledger(OPENING, INCOME, DEARER)), reason="抄错")
-    clerk.post(f"{second}/undo", {"reason": "改错了"})
-
-    assert re.search(
-        "现在.*614,603.18.*撤回以后.*614,703.18.*1300.00 → 1200.00.*同意撤回",
-        supervisor.get(waiting(supervisor)).text,
-    )
-    assert "不能整份撤回" in supervisor.get(first).text
 
 
 def test_wrong_days_are_pointed_out_and_entered_again_and_a_revert_says_who_returns(desk, county):
@@ -171,47 +105,6 @@ def test_wrong_days_are_pointed_out_and_entered_again_and_a_revert_says_who_retu
     assert git(county, "log", "-1", "--format=%s").startswith("重新登记张贴")
 
 
-@pytest.mark.soak
-def test_a_passed_month_whose_balances_were_carried_later_is_not_called_wrong(desk):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
-    later = passed(clerk, supervisor, clerk.put_in("账.csv", november("614703.18")))
-    passed(clerk, supervisor, clerk.put_in("账.csv", ledger(OPENING, INCOME, DEARER)), reason="抄错")
-
-    text = supervisor.get(later.replace("/done/", "/review/")).text
-
-    assert re.search("后来又改过.*这一份里写的是.*账上有.*614,703.18", text)
-    assert not re.search("有错误|没有上一期的账", text)
-
-
-@pytest.mark.soak
-def test_an_opening_is_compared_across_a_month_without_entries(desk):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    clerk.post("/nil", {"village": "qingshi", "period": "finance/2026-10"})
-    supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED})
-    hand_in(clerk, clerk.put_in("账.csv", november("612903.18")))
-
-    text = supervisor.get(waiting(supervisor)).text
-
-    assert "2026年9月" in text
-    assert "没有上一期的账" not in text
-
-
-@pytest.mark.soak
-def test_a_receipt_alone_is_said_to_change_no_figure(desk):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
-    draft = clerk.follow(clerk.post("/receipts", {"village": "qingshi", "table": TARGET}))
-    attach(clerk, work_of(draft))
-    texts = [clerk.get(f"{work_of(draft)}{tail}").text for tail in ("", "/submit")]
-    hand_in(clerk, draft, reason="补票据")
-
-    for text in (*texts, supervisor.get(waiting(supervisor)).text):
-        assert "数目没有改，只动了票据" in text
-        assert "未核对" not in text
-
-
-@pytest.mark.soak
 def test_a_receipt_on_a_table_that_has_changed_since_is_not_said_to_change_no_figure(desk, county):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))

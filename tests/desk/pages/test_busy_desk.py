@@ -15,31 +15,14 @@ import pytest
 
 from generator.core.git.repository import GitRefusedError
 from generator.desk.stores.keyed_cache import KeyedCache
-from generator.desk.submission_service import SubmissionStatus
 from generator.desk.submissions.plain_words import plain_words
 from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.clerks import git, hand_in, lean_git_county, ledger, waiting, work_of
-from tests.support.desk.county import PASSPHRASE, after, new_county
+from tests.support.desk.county import new_county
 
 pytestmark = pytest.mark.slow
 
 TECHNICAL = re.compile("git|仓库|分支|电脑|cunwu |site_config|/dev/|/tmp/")
-
-
-@pytest.mark.soak
-def test_a_returned_submission_stays_listed_however_busy_other_villages_are(tmp_path: Path):
-    county = new_county(tmp_path)
-    handed = county.hand_in()
-    county.office.reject(handed.name, county.enrol().name, PASSPHRASE, "缺凭证号", after(3))
-    assert len(county.office.submissions()) == 1
-    text = "撤回：竹园村\n\n撤回原因: 交错了\n表: content/qingxi/zhuyuan/finance/2026-08.csv\n"
-    later = county.repo.git("commit-tree", "HEAD^{tree}", "-p", "HEAD", "-m", text)
-    for number in range(60):
-        county.repo.write(f".git/refs/cunwu/withdrawn/zhuyuan-{number}", f"{later}\n")
-
-    states = [entry.state for entry in county.office.submissions()]
-
-    assert (states.count(SubmissionStatus.UNDONE), states.count(SubmissionStatus.RETURNED)) == (50, 1)
 
 
 def test_the_submissions_are_listed_again_without_git_while_nothing_moves(

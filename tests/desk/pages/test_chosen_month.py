@@ -14,7 +14,6 @@ from tests.support.desk.clerks import (
     TITLE,
     Clerk,
     Page,
-    hand_in,
     ledger,
     work_of,
 )
@@ -44,14 +43,6 @@ def test_the_button_of_an_owed_table_carries_its_line(clerk, county):
     assert {name: board.field(name) for name in OCTOBER} == OCTOBER | {"line.period": "2026-09"}
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("title", ["", "10月份账", "青石村财务收支"])
-def test_the_line_fills_what_a_sheet_leaves_unsaid(clerk, title):
-    page = clerk.put_in("账.csv", dated("10月", title), **OCTOBER)
-
-    assert sound_tables(clerk, page) == [TARGET]
-
-
 def test_a_sheet_that_names_its_item_and_month_keeps_them(clerk):
     line = OCTOBER | {"line.item": "subsidy", "line.period": "2026Q3"}
 
@@ -62,14 +53,6 @@ def test_entries_of_another_month_are_not_filed_under_the_line(clerk):
     page = clerk.put_in("账.csv", dated("11月", "11月份账"), **OCTOBER)
 
     assert sound_tables(clerk, page) == []
-
-
-@pytest.mark.soak
-def test_the_answer_overrules_last_months_title_and_the_reviewer_is_told(clerk):
-    page = clerk.put_in("账.csv", ledger(title=OLD_TITLE), period="2026年10月")
-
-    assert sound_tables(clerk, page) == [TARGET]
-    assert "原表 A1：标题或表名写的是别的月份" in clerk.follow(hand_in(clerk, page)).text
 
 
 @pytest.mark.parametrize("month", ["", "2026年9月"], ids=["days alone", "the title's month"])

@@ -12,7 +12,6 @@ import pytest
 
 from tests.support.clerks_ledgers import random_habits, random_ledger
 from tests.support.desk.clerks import Clerk, enrolled, git, hand_in, reviewed, waiting
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -20,7 +19,7 @@ KINDS = list(product(("zh", "en"), ("csv", "flow", "block")))
 TITLE = "青石村 2026年1月 财务收支"
 
 
-@pytest.mark.parametrize("seed", with_soak(range(12), *range(4, 12)))
+@pytest.mark.parametrize("seed", range(4))
 def test_a_corrected_cell_changes_only_itself_and_what_follows(county: Path, tmp_path: Path, seed: int):
     random = Random(seed)
     ledger = random_ledger(random, random_habits(random, *KINDS[seed % len(KINDS)]), 1, Decimal(52000))

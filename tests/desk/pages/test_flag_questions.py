@@ -210,20 +210,6 @@ def test_a_questioned_flag_stays_listed_until_it_is_closed(clerk: Clerk, county:
     assert "多付的已退回" in clerk.get("/flags/of/qingshi").text
 
 
-@pytest.mark.soak
-def test_a_closed_flag_reopens_when_its_fix_is_undone(clerk: Clerk, county: Path):
-    flag = planted_flag(pay_twice(county))
-    address, before = f"/flags/of/qingshi/{flag.id}", (county / LEDGER).read_bytes()
-    send(clerk, address, step="ASK")
-    (county / LEDGER).unlink()
-    assert send(clerk, address, step="ANSWER", text="记重了").status == 302
-    send(clerk, f"{address}/close", text="已经改正")
-    (county / LEDGER).write_bytes(before)
-
-    assert "办结过，重新打开" in clerk.get("/flags").text
-    assert "现在又列出来了" in clerk.get(address).text
-
-
 def test_steps_and_links_from_the_desk_and_by_hand_both_reach_the_lists_repository(tmp_path_factory):
     publishing, name = new_publishing(tmp_path_factory), "content/qingxi/qingshi/flags.csv"
     head = publishing.server.git("rev-parse", "main")

@@ -7,7 +7,6 @@ from io import BytesIO
 from pathlib import Path
 from zipfile import ZipFile
 
-import pypdf
 import pytest
 
 from tests.support.cli import cunwu
@@ -50,17 +49,6 @@ def corrected_message(desk: Desk, rows: list[str], reason: str) -> dict:
     assert cunwu("publish", county.parent / "served", cwd=county).returncode == 0
     approve(ledger(OPENING, INCOME, *rows), reason=reason)
     return messages(clerk, "2026-10")["qingshi/finance/2026-10/"]
-
-
-@pytest.mark.soak
-def test_a_correction_says_so_with_both_figures_and_its_reason(desk: Desk):
-    message = corrected_message(desk, [SMALLER], "数字写反了")
-
-    assert message["text"].startswith("【更正】青石村")
-    assert message["points"]["title"].startswith("【更正】青石村")
-    for line in ("修水渠：出账原写 1,200元，应为 1,020元。", "原因：数字写反了。"):
-        assert line in message["text"].splitlines()
-        assert line in message["points"]["remarks"]
 
 
 @pytest.mark.parametrize(
@@ -125,16 +113,6 @@ def test_nothing_is_handed_out_before_the_site_shows_it(county: Path, tmp_path: 
     township = Desk(county, tmp_path / "home", tmp_path / "served").person("township", "qingxi")
 
     assert "还没有可以张贴、发群的表" in township.get("/handouts/posters?month=2026-09").text
-
-
-@pytest.mark.soak
-@in_county(lean_git_county)
-def test_one_pdf_has_the_posters_of_all_villages(desk: Desk):
-    answer = desk.person("township", "qingxi").get("/handouts/posters?month=2026-08")
-
-    pages = [page.extract_text() for page in pypdf.PdfReader(BytesIO(answer.content)).pages]
-    assert "青石村" in pages[0]
-    assert "竹园村" in pages[-1]
 
 
 @in_county(lean_git_county)

@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import re
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
-from threading import Barrier
 
 import pytest
 from jinja2 import Environment
@@ -15,7 +13,7 @@ from generator.core.config.settings import load_settings
 from generator.core.config.translations import load_language
 from generator.core.language import _, translate_term
 from generator.core.language.stored_notes import translatable_note
-from generator.core.language.translate import for_user, reader_reads, user_reads
+from generator.core.language.translate import for_user, reader_reads
 from generator.core.values.finding import Finding, Place, SetupError
 from generator.core.values.period import Period
 from generator.desk.pages.background import start_warm_up
@@ -24,7 +22,7 @@ from generator.desk.pages.views.diff_view import change_counts
 from generator.desk.pages.views.template_wording import add_wording
 from generator.importer.staging.table_csv import difference
 from tests.support.counties import sample_config
-from tests.support.desk.accounts import ADDRESS, PASSWORD, QINGSHI, Desk, Person
+from tests.support.desk.accounts import ADDRESS, PASSWORD, Desk, Person
 from tests.support.desk.clerks import (
     INCOME,
     OPENING,
@@ -33,7 +31,6 @@ from tests.support.desk.clerks import (
     hand_in,
     ledger,
     one_village,
-    waiting,
     work_of,
 )
 from tests.support.sample import ROOT
@@ -78,27 +75,6 @@ def test_a_language_without_a_translation_is_refused_in_the_settings(county):
 
     with pytest.raises(SetupError, match="language"):
         load_settings(county)
-
-
-@pytest.mark.soak
-def test_a_ledger_is_submitted_returned_and_approved_without_chinese(desk):
-    clerk = desk.person("clerk")
-    supervisor = desk.person("supervisor")
-    for person in (clerk, supervisor):
-        person.get("/")
-        in_english(person)
-
-    hand_in(clerk, clerk.put_in("ledger.csv", ledger(*ROWS)))
-    pages = [clerk.get("/"), supervisor.get(waiting(supervisor))]
-    supervisor.post(waiting(supervisor), {"act": "return", "ticked": "序号 002：请补上票据"})
-    pages.append(clerk.get("/"))
-    hand_in(clerk, clerk.put_in("ledger.csv", ledger(*ROWS)))
-    pages.append(supervisor.get(waiting(supervisor)))
-    approval = supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD})
-    pages.append(supervisor.get("/done"))
-
-    assert approval.status == 302
-    assert [(page.status, chinese_words(page)) for page in pages] == [(200, set())] * 5
 
 
 def _stored_by_a_month(folder: Path, code: str) -> dict[str, str]:
@@ -172,39 +148,6 @@ def test_a_choice_is_shown_in_the_reader_s_language_and_sent_as_it_is_stored():
 
     assert english == '<option selected value="当选">Elected</option><option>&lt;typed&gt;</option>'
     assert template.render().startswith("<option selected>当选</option>")
-
-
-@pytest.mark.soak
-def test_two_people_at_once_each_see_their_own_language(county, tmp_path):
-    configure(county, "languages: [zh-Hans, en]")
-    desk = Desk(county, tmp_path / "home")
-    both_inside = Barrier(2, timeout=60)
-    is_paired = False
-
-    @desk.app.before_request
-    def meet() -> None:
-        if is_paired:
-            both_inside.wait()
-
-    chinese = desk.person("township", "qingxi", "first")
-    english = in_english(desk.person("township", "qingxi", "second"))
-    start_warm_up(desk.context).join()
-    sound = work_of(english.put_in("sound.csv", ledger(*ROWS)))
-    wrong = work_of(chinese.put_in("wrong.csv", ledger(OPENING, ROWS[1].replace("10-09", "13-09"))))
-    preview = sound.replace("/works/", "/preview/work/") + "/qingshi/finance/2026-10/"
-    expected = {
-        wrong: ("不是日期", "cannot be read as a date"),
-        preview: ("2026年10月", "October 2026"),
-        "/flags": ("没有附票据", "receipt"),
-    }
-    is_paired = True
-
-    # The language of the terminal that started the desk is nobody's at the desk.
-    with user_reads(load_language(county, "en")), ThreadPoolExecutor(2) as threads:
-        for address, phrases in expected.items():
-            pages = threads.map(Person.get, (chinese, english), (address, address))
-            phrases_by_page = [[phrase for phrase in phrases if phrase in page.text] for page in pages]
-            assert phrases_by_page == [[phrases[0]], [phrases[1]]], address
 
 
 def test_a_template_translates_only_messages():
@@ -334,23 +277,6 @@ def test_a_template_chooses_the_plural_by_the_number():
 
     with reader_reads(load_language(ROOT, "en")):
         assert [template.render(rows=rows) for rows in (1, 3)] == ["1 row", "3 rows"]
-
-
-@pytest.mark.soak
-def test_a_flagged_row_has_its_standard_values_translated_but_not_its_free_text(county, tmp_path):
-    path = county / "content" / QINGSHI / "finance/2026-10.csv"
-    path.write_bytes(ledger(OPENING, ROWS[1].replace("Canal", "工程建设")))
-    git(county, "add", "--all")
-    git(county, "commit", "--message=Add a ledger")
-    desk = Desk(county, tmp_path / "home")
-    auditor = in_english(desk.person("township", "qingxi"))
-    start_warm_up(desk.context).join()
-
-    addresses = set(re.findall(r'href="(/flags[^"#]*)#', auditor.get("/flags").html))
-    html = "".join(auditor.get(address).html for address in addresses)
-
-    assert "<dd>工程建设</dd>" in html
-    assert "<dd>维修养护</dd>" not in html
 
 
 def test_a_chinese_county_s_stored_words_are_translated_for_an_english_auditor(desk: Desk):

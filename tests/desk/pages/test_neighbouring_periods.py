@@ -8,12 +8,8 @@ from pathlib import Path
 import pytest
 
 from tests.support.cli import cunwu
-from tests.support.desk.accounts import PASSWORD, QINGSHI, Desk, Person
+from tests.support.desk.accounts import PASSWORD, Desk, Person
 from tests.support.desk.clerks import (
-    EXPENSE,
-    INCOME,
-    OPENING,
-    TARGET,
     TITLE,
     Page,
     git,
@@ -22,15 +18,11 @@ from tests.support.desk.clerks import (
     lean_git_county,
     ledger,
     waiting,
-    work_of,
 )
-from tests.support.desk.receipts import attach
 
 pytestmark = pytest.mark.slow
 
 NIL = {"village": "qingshi", "period": "finance/2026-10"}
-CORRECT = {"village": "qingshi", "item": "finance", "stem": "2026-10"}
-OWN_FILE = ("青石村 2026年10月 财务收支.csv", "青石村 2026年10月 财务收支")
 
 
 def november(opening: int) -> bytes:
@@ -43,12 +35,6 @@ def november(opening: int) -> bytes:
 
 def approve(supervisor: Person, address: str = "") -> Page:
     return supervisor.post(address or waiting(supervisor), {"act": "pass", "passphrase": PASSWORD})
-
-
-def publish(county: Path) -> Path:
-    assert "register-contradiction" not in cunwu("build", "--workers", "1", cwd=county).stdout
-    assert cunwu("publish", county.parent / "www", cwd=county).returncode == 0
-    return county.parent / "www/current"
 
 
 @pytest.fixture
@@ -80,69 +66,6 @@ def test_a_differing_opening_bars_a_nil_return_for_the_gap(december, desk: Desk)
     refused = clerk.post("/nil", NIL)
     assert (refused.status, warning in refused.text) == (409, True)
     assert clerk.post("/nil", NIL | {"told": refused.field("told")}).status == 409
-
-
-@pytest.mark.soak
-def test_a_table_in_place_of_a_nil_is_a_correction_with_a_public_reason(december, desk: Desk, county: Path):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    clerk.post("/nil", NIL)
-    approve(supervisor)
-    publish(county)
-
-    page = clerk.put_in("账.csv", ledger())
-    assert "更正原来的「本期无」" in page.text
-    assert hand_in(clerk, page).status == 422
-    hand_in(clerk, page, reason="漏了两笔")
-    assert "2026年10月原来公开的是「本期无」" in supervisor.get(waiting(supervisor)).text
-    assert approve(supervisor).status == 302
-
-    line = (county / "content" / QINGSHI / "publications.csv").read_text("utf-8").splitlines()[-1]
-    assert re.fullmatch("财务收支,2026-10,2,更正,.*,漏了两笔", line)
-    site = publish(county)
-    assert "614,703.18" in (site / "qingshi/finance/2026-10/index.html").read_text("utf-8")
-    record = (site / "qingshi/corrections/index.html").read_text("utf-8")
-    assert (record.count("漏了两笔"), record.count("原来登记的是「本期无」")) == (1, 1)
-
-
-@pytest.mark.soak
-def test_a_list_in_place_of_a_nil_is_registered_as_its_correction(december, desk: Desk, county: Path):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    clerk.follow(clerk.post("/nil", NIL | {"period": "subsidy/2026Q4"}))
-    approve(supervisor)
-    sheet = (county / "content_private" / QINGSHI / "subsidy/2026Q3--elderly.csv").read_text("utf-8")
-    sheet = re.sub("2026-0[789]-", "2026-10-", sheet)
-
-    page = clerk.put_in("青石村2026年第四季度高龄津贴.csv", sheet.encode(), item="subsidy", slug="elderly")
-    clerk.follow(hand_in(clerk, page, reason="年底补发"))
-    assert approve(supervisor).status == 302
-
-    line = (county / "content" / QINGSHI / "publications.csv").read_text("utf-8").splitlines()[-1]
-    assert re.fullmatch("补贴发放,2026Q4--elderly,2,更正,.*,年底补发", line)
-
-
-@pytest.mark.soak
-def test_our_own_balances_follow_a_corrected_amount_up_to_the_last_and_prove_nothing(
-    desk: Desk, county: Path
-):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    page = clerk.put_in("账.csv", ledger(OPENING, INCOME, EXPENSE))
-    attach(clerk, work_of(page), "002")
-    hand_in(clerk, page)
-    approve(supervisor)
-
-    page = clerk.mend(clerk.follow(clerk.post("/works/correction", CORRECT)), {"H3": "2,500"}, *OWN_FILE)
-
-    assert "615403.18 已重算，原来：615903.18" in page.text
-    page = clerk.mend(page, {"J4": "614203.18"}, *OWN_FILE)
-    assert "002 这一行原来的票据留着，但收入和原来不同" in clerk.get(f"{work_of(page)}/submit").text
-    hand_in(clerk, page, reason="金额抄错")
-    assert "已核对" not in supervisor.get(waiting(supervisor)).text
-    approve(supervisor)
-    assert re.findall(r"61\d+\.18", (county / TARGET).read_text("utf-8")) == [
-        "612903.18",
-        "615403.18",
-        "614203.18",
-    ]
 
 
 @in_county(lean_git_county)

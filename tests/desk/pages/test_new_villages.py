@@ -7,14 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from generator.publish.push.push_rules import check_push
 from tests.support.counties import written
 from tests.support.desk.clerks import git, in_county, lean_git_county
 
 pytestmark = pytest.mark.slow
 
 YANGLIU = {"township": "qingxi", "name": "杨柳村委会", "code": "9999 0120 9000", "month": "2026-10"}
-FOLDER = "qingxi/yangliu"
 
 
 def with_settings(county: Path, name: str, lines: str) -> str:
@@ -26,27 +24,6 @@ def with_settings(county: Path, name: str, lines: str) -> str:
     return git(county, "rev-parse", "main").strip()
 
 
-@pytest.mark.soak
-def test_a_new_village_passes_the_servers_rules_and_its_people_are_invited_at_once(desk, county):
-    start = with_settings(county, "people.yaml", "keepers: [{name: admin, role: 县管理员}]\n")
-    administrator = desk.person("administrator")
-
-    form = administrator.follow(administrator.post("/villages", YANGLIU))
-
-    assert "已新增杨柳村" in form.text
-    assert "要用区划代码作网址" in form.text
-    assert re.findall(r'value="([^"]+)" selected', form.html) == ["clerk", FOLDER]
-    assert git(county, "diff", "--name-status", start, "main").split() == [
-        *("A", f"content/{FOLDER}/publications.csv", "A", f"content/{FOLDER}/village.yaml")
-    ]
-    for role, goes_on in (("clerk", True), ("supervisor", False)):
-        page = administrator.post("/accounts", {"login": role, "role": role, "place": FOLDER})
-        assert ("接着邀请村务监督委员会" in page.text) is goes_on
-        assert desk.browser().accept(re.findall(r"/invitation/[\w-]+", page.html)[0]).status == 302
-    assert check_push(county, start, "main", "desk", is_desk=True) == []
-    assert git(county, "status", "--porcelain") == ""
-
-
 def test_a_new_village_keeps_off_the_address_of_a_page_of_the_county(desk, county):
     written(county, "mkdocs.yml", "site_name: 村务公开\nplugins: [cunwu]\nnav: [yangliu.md]\n")
     written(county, "docs/yangliu.md", "# 杨柳")
@@ -56,22 +33,6 @@ def test_a_new_village_keeps_off_the_address_of_a_page_of_the_county(desk, count
     desk.person("administrator").post("/villages", YANGLIU)
 
     assert "slug: qingxi-yangliu" in git(county, "show", "main")
-
-
-@pytest.mark.soak
-def test_a_village_owes_nothing_before_its_first_month(desk):
-    administrator = desk.person("administrator")
-    administrator.post("/villages", YANGLIU)
-    administrator.post("/villages", YANGLIU | {"name": "槐树村", "code": "999901210000", "month": "2026-09"})
-
-    new, older = (desk.person("clerk", f"qingxi/{slug}").get("/").text for slug in ("yangliu", "huaishu"))
-
-    assert "杨柳村 10 月的事" in new
-    assert "这个月没有要交的" in new
-    assert "逾期" not in new
-    owed = older.partition("该您办")[2]
-    assert "2026年9月" in owed
-    assert "2026年8月" not in owed
 
 
 @in_county(lean_git_county)

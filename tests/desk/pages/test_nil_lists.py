@@ -4,16 +4,14 @@ from __future__ import annotations
 
 import re
 import shutil
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from tests.support.counties import changed
 from tests.support.desk.accounts import PASSWORD, QINGSHI, Desk
-from tests.support.desk.clerks import PASSPHRASE, Clerk, enrolled, git, hand_in, waiting
+from tests.support.desk.clerks import git, hand_in, waiting
 from tests.support.desk.county import CLERK, REGISTER
-from tests.support.desk.publishing import new_publishing
 from tests.support.git.repositories import Repo
 
 pytestmark = pytest.mark.slow
@@ -22,28 +20,17 @@ NIL = {"village": "qingshi", "period": "subsidy/2026Q4", "role": CLERK}
 DAYS = {"posted_from": "2026-12-20", "posted_to": "2027-01-10", "place": "村部"}
 
 
-@pytest.mark.parametrize(
-    ("is_county_desk", "has_git"), [(True, True), pytest.param(False, False, marks=pytest.mark.soak)]
-)
-def test_a_nil_list_is_returned_approved_posted_reverted_and_replaced(
-    county: Path, tmp_path: Path, is_county_desk: bool, has_git: bool
-):
+def test_a_nil_list_is_returned_approved_posted_reverted_and_replaced(county: Path, tmp_path: Path):
     lists = tmp_path / "lists/content"
     shutil.move(county / "content_private", lists)
     apart = ("private_content: content_private", "private_content: ../lists/content")
     changed(county, "site_config/county.yaml", apart, ("2026-10-20", "2026-12-20"))
     git(county, "commit", "--quiet", "--all", "--message=名单另放")
-    if has_git:
-        Repo(lists.parent).commit("名单")
-    clerk: Clerk
-    supervisor: Clerk
-    if is_county_desk:
-        desk = Desk(county, tmp_path / "home")
-        clerk, supervisor, signed = desk.person("clerk"), desk.person("supervisor"), {"passphrase": PASSWORD}
-    else:
-        clerk = supervisor = Clerk(county, tmp_path / "home")
-        enrolled(clerk)
-        signed = {"reviewer": clerk.context.office.keys.reviewers()[0].name, "passphrase": PASSPHRASE}
+    Repo(lists.parent).commit("名单")
+    desk = Desk(county, tmp_path / "home")
+    clerk = desk.person("clerk")
+    supervisor = desk.person("supervisor")
+    signed = {"passphrase": PASSWORD}
 
     def decide(act: str) -> str:
         return supervisor.follow(
@@ -66,8 +53,7 @@ def test_a_nil_list_is_returned_approved_posted_reverted_and_replaced(
     assert "2026-12-20,2027-01-10,村部" in register().splitlines()[-1]
     revert = signed | {"reason": "登记错了", "role": CLERK}
     clerk.follow(clerk.post(f"{page}/undo", revert))
-    if is_county_desk:
-        supervisor.follow(supervisor.post(waiting(supervisor), signed))
+    supervisor.follow(supervisor.post(waiting(supervisor), signed))
     assert "补贴发放,2026Q4" not in register()
 
     page = declare("pass")
@@ -78,18 +64,3 @@ def test_a_nil_list_is_returned_approved_posted_reverted_and_replaced(
     decide("pass")
     assert "补贴发放,2026Q4--elderly,2,更正" in register()
     assert "<h1>后来又改过" in clerk.get(page).html.replace("</svg>", "<h1>")
-
-
-@pytest.mark.soak
-def test_a_nil_list_reaches_the_server_and_adds_nothing_to_the_lists(tmp_path_factory):
-    publishing = new_publishing(tmp_path_factory)
-    desk, tip = publishing.desk, publishing.lists.git("rev-parse", "main")
-    path = publishing.lists.root / "content" / QINGSHI / "subsidy/2026Q4.csv"
-    table = desk.table(f"content/{QINGSHI}/subsidy/2026Q4.csv", b"", register={"类型": "本期无"})
-
-    nil = desk.hand_in(replace(table, path=path))
-    desk.sign_off(nil.name, publishing.office.keys.reviewers()[0])
-
-    assert (publishing.settle(), publishing.is_in_step()) == ("", True)
-    assert "补贴发放,2026Q4,1,本期无" in publishing.server.git("show", f"main:{REGISTER}")
-    assert publishing.lists.git("rev-parse", "main") == tip

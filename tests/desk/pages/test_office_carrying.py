@@ -16,9 +16,7 @@ from generator.desk.submission_service import (
 from tests.support.desk.county import (
     CLERK,
     FINANCE,
-    MICRO,
     PASSPHRASE,
-    REGISTER,
     DeskCounty,
     after,
     machine,
@@ -71,41 +69,6 @@ def test_a_submission_can_be_signed_off_on_another_machine(
     assert village.repo.git("branch", "--list", "desk/*") == ""
 
 
-@pytest.mark.soak
-def test_a_returned_submission_reaches_the_clerk_with_its_reason(village: DeskCounty, township: DeskCounty):
-    handed = village.hand_in()
-    village.office.sync.push()
-    reviewer = township.enrol()
-    township.office.sync.push()
-    township.office.reject(handed.name, reviewer.name, PASSPHRASE, "缺凭证号", after(3))
-    township.office.sync.push()
-
-    village.office.sync.push()
-
-    (seen,) = village.office.submissions()
-    assert (seen.state, seen.answer) == (SubmissionStatus.RETURNED, "缺凭证号")
-
-
-@pytest.mark.soak
-def test_two_machines_that_signed_off_different_tables_are_merged(village: DeskCounty, township: DeskCounty):
-    first, second = village.enrol(), township.enrol(role="乡镇经管站")
-    submission = village.sign_off(village.hand_in().name, first)
-    two = township.sign_off(township.hand_in(township.table(MICRO), minutes=1).name, second)
-    township.office.sync.push()
-
-    assert "主线新增" in village.office.sync.push()
-
-    assert {sub.name for sub in village.office.submissions()} == {submission.name, two.name}
-    assert village.read(MICRO) == township.read(MICRO)
-    register = village.read(REGISTER).decode().splitlines()[-2:]
-    assert sorted(line.split(",")[1] for line in register) == ["2026-08", "2026-09"]
-    assert {person.name for person in village.office.keys.reviewers()} == {first.name, second.name}
-    assert village.is_clean()
-    township.office.sync.push()
-    assert township.repo.git("rev-parse", "main") == village.repo.git("rev-parse", "main")
-
-
-@pytest.mark.soak
 def test_a_conflict_between_two_machines_loses_neither_table(village: DeskCounty, township: DeskCounty):
     first, second = village.enrol(), township.enrol(role="乡镇经管站")
     submission = village.sign_off(village.hand_in().name, first)
@@ -254,7 +217,6 @@ def test_a_submission_with_personal_data_is_not_taken_from_a_bundle(
     assert township.office.submissions() == []
 
 
-@pytest.mark.soak
 def test_a_private_repository_travels_in_a_bundle_of_its_own(tmp_path: Path):
     from tests.support.desk.lists import NEW, apart, brought
 

@@ -96,7 +96,6 @@ def test_a_list_lands_in_its_own_repository_and_no_row_of_it_in_the_public_one(t
     assert county.is_clean()
 
 
-@pytest.mark.soak
 def test_a_list_in_a_folder_without_git_waits_at_home_and_is_written_at_the_landing(tmp_path: Path):
     county, lists = apart(tmp_path, has_git=False)
     reviewer = county.enrol()

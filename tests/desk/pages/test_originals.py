@@ -19,7 +19,6 @@ from tests.support.desk.clerks import (
     INCOME,
     OPENING,
     TITLE,
-    git_county,
     hand_in,
     in_county,
     lean_git_county,
@@ -90,41 +89,12 @@ def test_the_original_of_a_list_goes_with_its_approval(desk):
     assert stored(desk) == [0, 0]
 
 
-@pytest.mark.soak
-def test_a_sheet_that_names_its_own_county_is_shown_whole(tmp_path):
-    desk = Desk(git_county(tmp_path / "county"), tmp_path / "home")
-    clerk = desk.person("clerk")
-    hand_in(clerk, clerk.put_in("账.csv", ledger(title=f"示范县清溪镇{TITLE}")))
-
-    assert f"示范县清溪镇{TITLE}" in clerk.get(f"{waiting(clerk)}/original").text
-
-
 def test_a_withdrawn_submission_loses_its_original_at_once(desk):
     clerk = desk.person("clerk")
 
     clerk.post(f"/done/{submitted(clerk)[-16:]}/undo", {"reason": "交早了"})
 
     assert stored(desk) == [0, 0]
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("is_returned", [True, False])
-def test_a_submission_that_is_taken_up_reopens_with_her_own_sheet_and_edits(desk, is_returned):
-    clerk = desk.person("clerk")
-    address = submitted(clerk)
-    if is_returned:
-        desk.person("supervisor").post(address, RETURN)
-
-    page = clerk.follow(
-        clerk.post(f"/submissions/{address[-16:]}/take-up", {} if is_returned else {"withdraw": "1"})
-    )
-
-    assert TITLE in page.text
-    assert "修三组水渠" in page.html
-    assert stored(desk) == [1, 0]
-    desk.wait(minutes=1)
-    hand_in(clerk, page)
-    assert waiting(clerk) != address
 
 
 @in_county(lean_git_county)

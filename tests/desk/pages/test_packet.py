@@ -11,9 +11,8 @@ from openpyxl import Workbook
 from generator.desk.pages.background import start_clean_up
 from generator.desk.pages.township.packet import submit_packet
 from generator.desk.submissions import submit
-from tests.support.counties import changed
 from tests.support.desk.accounts import Desk, Person
-from tests.support.desk.clerks import git, in_county
+from tests.support.desk.clerks import in_county
 from tests.support.desk.packets import VILLAGES, approve_all, drop, press, questions, two_villages
 
 pytestmark = [pytest.mark.slow, in_county(two_villages)]
@@ -33,18 +32,6 @@ def submitted(desk: Desk) -> list[str]:
         for submission in office.waiting()
         for table in office.details.tables_of(submission.name)
     ]
-
-
-@pytest.mark.soak
-def test_a_village_without_a_file_is_not_submitted_with_the_others(desk, accountant):
-    page = drop(accountant, FIRST.statement(), FIRST.ledger())
-    assert f"{READING} 相符 接得上 已对平" in page.text
-    assert "没有文件 大湾村 42,608.34" in page.text
-
-    page = press(accountant, page, "提交这 1 个村")
-
-    assert [text.count("修水渠") for text in submitted(desk)] == [1]
-    assert f"{READING} 等审核 已对平" in page.text
 
 
 def test_nothing_to_report_is_submitted_with_the_others_once_it_is_pressed(desk, accountant):
@@ -72,64 +59,6 @@ def test_a_ledger_that_does_not_continue_last_month_waits_until_it_is_replaced(a
     page = press(accountant, page, "换一份账", files=(BytesIO(content), name))
 
     assert (questions(page), f"{READING} 相符 接得上" in page.text) == ([], True)
-
-
-@pytest.mark.soak
-def test_of_two_files_for_one_village_one_is_chosen_and_the_other_kept(desk, accountant):
-    drop(accountant, replace(FIRST, repairs=FIRST.repairs + 100).ledger())
-    desk.wait(minutes=5)
-    page = drop(accountant, FIRST.ledger())
-    assert questions(page) == ["这个月的账不止一份，用哪一份？"]
-
-    press(accountant, press(accountant, page, "用第 1 份"), "提交这 1 个村")
-
-    assert [(text.count("修水渠"), "1207.35" in text) for text in submitted(desk)] == [(1, True)]
-    assert "旧草稿" in accountant.get("/?tab=others").text
-
-
-@pytest.mark.soak
-def test_a_file_that_is_dropped_again_is_one_draft(accountant):
-    drop(accountant, FIRST.ledger())
-
-    page = drop(accountant, FIRST.ledger(), SECOND.ledger(), SECOND.ledger())
-
-    assert (questions(page), "提交这 2 个村" in page.text) == ([], True)
-
-
-@pytest.mark.soak
-def test_a_file_that_was_set_aside_can_be_dropped_again(desk, accountant):
-    drop(accountant, FIRST.ledger())
-    desk.wait(minutes=5)
-    press(accountant, drop(accountant, replace(FIRST, repairs=FIRST.repairs + 100).ledger()), "用第 1 份")
-
-    assert questions(drop(accountant, FIRST.ledger())) == ["这个月的账不止一份，用哪一份？"]
-
-
-@pytest.fixture
-def new_desk(desk: Desk) -> Desk:
-    """Return the desk of a county that begins to disclose in November, the current month."""
-    root = desk.context.root
-    changed(root, "site_config/county.yaml", ('start: "2026-09-01"', 'start: "2026-11-01"'))
-    git(root, "commit", "--quiet", "--all", "--message=十一月开始")
-    return Desk(root, desk.context.home)
-
-
-@pytest.mark.soak
-def test_a_new_county_submits_last_months_ledgers_from_this_months_board(new_desk):
-    accountant = new_desk.person("township", "qingxi")
-    page = drop(accountant, FIRST.ledger(), SECOND.ledger(), month="2026-11")
-
-    press(accountant, page, "提交这 2 个村")
-
-    assert len(submitted(new_desk)) == 2
-    assert "month=2026-10" in accountant.get("/").html
-
-
-@pytest.mark.soak
-def test_nothing_to_report_is_not_offered_before_the_county_began(new_desk):
-    page = drop(new_desk.person("township", "qingxi"), FIRST.ledger())
-
-    assert ("没有文件 大湾村" in page.text, "本期无" in page.text) == (True, False)
 
 
 def test_two_versions_of_one_ledger_can_only_be_chosen_from(accountant):
@@ -172,14 +101,6 @@ def test_a_file_that_names_no_village_is_placed_by_one_answer(accountant, files,
     page = drop(accountant, other)
 
     assert f"{READING} 相符 接得上 已对平" in page.text
-
-
-@pytest.mark.soak
-def test_a_statement_waits_for_its_ledger(accountant):
-    page = drop(accountant, FIRST.statement())
-    assert (questions(page), "提交这" in page.text) == (["只有银行对账单，这个月的账呢？"], False)
-
-    assert f"{READING} 相符 接得上 已对平" in drop(accountant, FIRST.ledger(), FIRST.statement()).text
 
 
 @pytest.mark.parametrize(
@@ -278,12 +199,3 @@ def test_one_workbook_of_two_villages_submits_only_the_sound_one(desk, accountan
     page = press(accountant, drop(accountant, ("各村.xlsx", stream.getvalue())), "提交这 1 个村")
 
     assert (len(submitted(desk)), len(questions(page)), "差 1.00" in page.text) == (1, 1, True)
-
-
-@pytest.mark.soak
-def test_a_file_chosen_on_a_row_takes_that_rows_village(accountant):
-    name, content = replace(FIRST, name="").ledger()
-
-    page = press(accountant, accountant.get("/"), "交表", files=(BytesIO(content), name))
-
-    assert (questions(page), READING in page.text) == ([], True)

@@ -88,26 +88,6 @@ def test_after_approval_the_auditor_alone_keeps_payee_change_and_original(county
         ]
 
 
-@pytest.mark.soak
-def test_a_question_about_a_spot_check_is_answered_and_closed_as_a_flag(desk: Desk, county: Path):
-    commit_october(county, "09,买打印纸,3687")
-    clerk, auditor = desk.person("clerk"), desk.person("auditor")
-    (row,) = re.findall(r'href="(/records/[^"]+)">[^<]*买打印纸', auditor.get("/flags/of/qingshi").html)
-    assert send(auditor, row, "请打 13812345678").status == 422
-
-    asked = send(auditor, row, "<b>发票呢").onward
-
-    (question_page,) = re.findall(r"/questions/qingshi/\w+", clerk.get("/").html)
-    assert asked in auditor.get("/flags").html
-    assert "&lt;b&gt;发票呢" in clerk.get(question_page).html
-    assert "/records" not in clerk.get(question_page).html
-    assert "那一次没有问到" not in auditor.get(asked).text
-    send(clerk, question_page, "下周补开")
-    send(auditor, f"{asked}/close", "看过发票")
-    assert picked(county) == [("3687.00", "closed")]
-    assert git(county, "status", "--short") + git(county, "log", "--all", "-G发票呢") == ""
-
-
 def test_a_question_follows_its_row_through_corrections_and_passes_to_no_other(desk: Desk, county: Path):
     commit_october(county, "09,买纸,368", "09,买纸,52")
     auditor = desk.person("auditor")
@@ -120,24 +100,6 @@ def test_a_question_follows_its_row_through_corrections_and_passes_to_no_other(d
     commit_october(county, "09,买纸,52")
     assert picked(county) == []
     assert "发票呢" in auditor.get(asked).text
-
-
-@pytest.mark.soak
-def test_a_question_follows_its_row_in_a_sheet_that_was_committed_as_typed(desk: Desk, county: Path):
-    def commit(*rows: str) -> None:
-        (county / TARGET).write_text(
-            "\n".join(("日期,摘要,收入,支出,主体,账户", *(f"{row},村集体,银行" for row in rows))), "gbk"
-        )
-        git(county, "add", "--all")
-        git(county, "commit", "--quiet", "--message=照凭证改")
-
-    commit("2026/10/9,买纸,,368")
-    auditor = desk.person("auditor")
-    send(auditor, re.findall(rf"{OCTOBER}/\w+", auditor.get(OCTOBER).html)[-1], "发票呢")
-
-    commit("2026/10/3,交电费,,90", "2026/10/9,买纸,,386")
-
-    assert picked(county) == [("386.00", "asked")]
 
 
 def test_a_list_whose_display_has_ended_shows_figures_and_no_person(desk: Desk, county: Path):

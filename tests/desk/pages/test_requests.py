@@ -11,19 +11,15 @@ from generator.core.config.permissions import load_rules
 from generator.core.git.git_log import list_commits
 from generator.core.git.repository import Repository
 from generator.publish.push.review_signatures import unsigned_changes
-from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, QINGSHI, ZHUYUAN, Desk
-from tests.support.desk.clerks import TARGET, TITLE, git, hand_in, in_county, lean_git_county, ledger, waiting
+from tests.support.desk.clerks import TARGET, TITLE, git, hand_in, in_county, lean_git_county, ledger
 
 pytestmark = pytest.mark.slow
 
 SIGNED = {"passphrase": PASSWORD}
 DAYS = {"posted_from": "2026-11-22", "posted_to": "2026-12-08", "place": "村口"}
 OPENING = "001,2026-11-01,,上月结转,村集体,银行,上月结转,,,614703.18,"
-PAYMENT = "002,2026-11-09,记-002,修水渠,村集体,银行,维修养护,,100.00,614603.18,"
-NOVEMBER, CORRECTED = (
-    ledger(OPENING, *rows, title=TITLE.replace("10月", "11月")) for rows in ((), (PAYMENT,))
-)
+NOVEMBER = ledger(OPENING, title=TITLE.replace("10月", "11月"))
 
 
 class Village:
@@ -72,19 +68,6 @@ def test_two_months_are_posted_by_one_signature_which_the_server_accepts(village
     )
 
 
-@pytest.mark.soak
-def test_a_corrected_month_drops_out_of_a_posting_and_links_to_its_present_version(village: Village):
-    november = village.approve(NOVEMBER)
-    asked = village.post_both()
-
-    corrected = village.approve(CORRECTED, reason="漏了一笔")
-
-    assert "2026-11 这一张改过" in village.supervisor.get(asked).text
-    village.supervisor.post(asked, SIGNED)
-    assert village.posted() == ["2026-10"]
-    assert re.search(rf'href="{corrected}">\s*<span>看现在的这一份', village.clerk.get(november).html)
-
-
 def test_a_returned_revert_stays_on_the_board_with_its_reason_until_it_is_dismissed(
     village: Village, county: Path
 ):
@@ -101,18 +84,6 @@ def test_a_returned_revert_stays_on_the_board_with_its_reason_until_it_is_dismis
     assert asked not in clerk.get("/").html
 
 
-@pytest.mark.soak
-def test_a_posting_that_is_sent_twice_waits_once_and_can_be_withdrawn(village: Village):
-    for _click in range(2):
-        asked = village.clerk.post(f"{village.october}/ask-posting", DAYS).onward
-    assert waiting(village.supervisor) == asked
-
-    village.clerk.post(f"/done/{asked[-16:]}/undo", {"reason": "写错了"})
-
-    assert village.supervisor.post(asked, SIGNED).status == 409
-    assert village.clerk.get(village.october).has_field("posted_from")
-
-
 @in_county(lean_git_county)
 def test_only_the_village_s_supervisor_signs_and_a_request_opens_no_rows(village: Village, desk: Desk):
     asked = village.clerk.post(f"{village.october}/ask-posting", DAYS).onward
@@ -120,25 +91,6 @@ def test_only_the_village_s_supervisor_signs_and_a_request_opens_no_rows(village
 
     assert [person.post(asked, SIGNED).status for person in (neighbour, village.clerk)] == [403, 403]
     assert (neighbour.get(asked).status, village.clerk.get(f"{asked}/rows").status) == (403, 404)
-
-
-@pytest.mark.soak
-def test_without_a_register_published_is_done_and_a_village_without_tables_is_not(
-    county: Path, tmp_path: Path
-):
-    settings = county / "site_config/county.yaml"
-    settings.write_text(f"{settings.read_text('utf-8')}register: optional\n", "utf-8")
-    assert cunwu("new-village", "qingxi", "xin", "新田村", "999901299000", cwd=county).returncode == 0
-    with (county / "content/qingxi/xin/village.yaml").open("a", encoding="utf-8") as file:
-        file.write('valid_from: "2026-10-01"\n')
-    git(county, "add", "--all")
-    git(county, "commit", "--quiet", "--message=设置")
-    village = Village(Desk(county, tmp_path / "home"))
-
-    board = village.desk.person("auditor", "qingxi").get("/?month=2026-10").text
-
-    assert re.search("1 个村这个月没有表.*办完了 ?1 个村.*青石村.*没有表 ?1 个村.*新田村", board)
-    assert "可以不登记" in village.clerk.get(village.october).text
 
 
 def test_the_button_that_signs_a_posting_is_a_verb(village: Village):

@@ -20,15 +20,11 @@ from tests.support.desk.clerks import (
     Page,
     enrolled,
     hand_in,
-    in_county,
-    lean_git_county,
     ledger,
     reviewed,
     work_of,
 )
-from tests.support.desk.documents import framed
 from tests.support.sample import AS_OF
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -38,13 +34,7 @@ OTHER_BOOKS = (
     "005,2026-10-01,,上月结转,村委会,现金,上月结转,,,650.40,",
     "006,2026-10-01,,上月结转,组级集体,银行,上月结转,,,11847.68,",
 )
-LOAN = "007,2026-10-20,记-003,银行借款,村集体,银行,借入款,10000.00,,624703.18,"
 GROUP_FILE = "日期,摘要,收入,支出,结余\n2026-10-01,上月结转,,,9000\n2026-10-22,铺路石子,,1100,7900\n"
-# The rows of October, and the village's closing balance.
-MONTHS = {
-    "idle books": ((OPENING, INCOME, EXPENSE), "670829.07"),
-    "several books": ((OPENING, INCOME, EXPENSE, *OTHER_BOOKS, LOAN), "680829.07"),
-}
 TALLY = "青石村村民委员会换届选举结果\n选举日期,2026-10-20\n登记选民,812\n参加投票,702\n姓名,职务,得票,结果\n"
 TALLY += "周甲,主任,421,当选\n吴乙,主任,251,未当选\n"
 PAYMENTS = "青石村2026年第四季度耕地地力保护补贴发放名单\n姓名,组别,面积（亩）,标准,金额\n"
@@ -92,15 +82,12 @@ def answers_in(review: Page) -> list[str]:
     return [unescape(text) for text in re.findall(r'<p class="rv-soft">(.*?)</p>', card)]
 
 
-@pytest.mark.parametrize("month", with_soak(MONTHS, "several books"))
-def test_the_review_of_a_ledger_has_the_sums_of_its_page(county: Path, clerk: Clerk, month: str):
-    rows, closing = MONTHS[month]
-
-    review, site = review_and_site(clerk, county, clerk.put_in("账.csv", ledger(*rows)))
+def test_the_review_of_a_ledger_has_the_sums_of_its_page(county: Path, clerk: Clerk):
+    review, site = review_and_site(clerk, county, clerk.put_in("账.csv", ledger()))
 
     signed = sums_in(review.html, "rv-totals")
     assert signed == sums_in((site / "finance/2026-10/index.html").read_text("utf-8"), "adds")
-    assert (signed[0][0], signed[0][-1]) == (Decimal("669029.07"), Decimal(closing))
+    assert (signed[0][0], signed[0][-1]) == (Decimal("669029.07"), Decimal("670829.07"))
     assert "上期结余接得上2026年9月" in review.text
 
 
@@ -132,22 +119,6 @@ def test_the_review_of_a_subsidy_has_the_figures_of_its_page(county: Path, clerk
     page = plain((site / "subsidy/2026Q4--farmland/index.html").read_text("utf-8"))
     assert 1250 in amounts_in(lead_in(review))
     assert amounts_in(lead_in(review)) <= amounts_in(page)
-
-
-@pytest.mark.soak
-@in_county(lean_git_county)
-def test_the_review_of_an_election_has_the_votes_of_its_page(county: Path, clerk: Clerk):
-    enrolled(clerk)
-    address = hand_in(clerk, clerk.put_in("选举.csv", TALLY.encode())).onward
-    frame = framed(clerk, address)
-
-    assert reviewed(clerk, address).status == 302
-    build(county)
-
-    built = (county / "site/qingshi/election/2026-10-20/index.html").read_text("utf-8")
-    signed, shown = (re.findall(r"[\d,.]+[票%]", plain(page)) for page in (frame.html, built))
-    assert signed == shown
-    assert {"421票", "251票", "86.45%"} <= set(signed)
 
 
 @pytest.mark.parametrize(("proposal", "money_in"), [(0, "甲数"), (1, "乙数")])

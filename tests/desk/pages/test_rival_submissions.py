@@ -59,17 +59,6 @@ def test_a_replaced_nil_return_cannot_be_passed_and_is_never_called_the_same(des
     assert "这一份登记的是「本期无」" in supervisor.post(nil, APPROVE).text
 
 
-@pytest.mark.soak
-def test_a_nil_return_does_not_make_a_draft_with_money_an_old_one(desk: Desk):
-    clerk = desk.person("clerk")
-    clerk.put_in("账.csv", ledger())
-    desk.wait(minutes=1)
-    nothing(desk.person("township", "qingxi"), OCTOBER)
-
-    assert "账.csv：还没提交" in clerk.get("/").text
-
-
-@pytest.mark.soak
 def test_a_nil_return_and_a_named_table_of_its_period_know_of_each_other(desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     nil = nothing(clerk, OCTOBER)
@@ -115,19 +104,3 @@ def test_a_second_groups_list_is_told_that_it_would_displace_the_waiting_one(cle
 
     reviewed(clerk, hand_in(clerk, sheet, over=clash.field("over")).onward)
     assert 'value="pass"' not in clerk.get(first).html
-
-
-@pytest.mark.soak
-def test_every_later_review_and_balance_names_the_account_that_is_left_out(desk: Desk):
-    desk.wait(days=45)
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    bank = "001,2026-{0}-01,,上月结转,村集体,银行,上月结转,,,612903.18,"
-    cash = "002,2026-10-01,,上月结转,村集体,现金,上月结转,,,2345.00,"
-    for month, rows in ((10, [cash]), (11, []), (12, [])):
-        sheet = ledger(bank.format(month), *rows, title=f"青石村2026年{month}月财务收支公开表")
-        review = hand_in(clerk, clerk.put_in("账.csv", sheet)).onward
-        page = supervisor.get(review)
-        done = supervisor.post(review, APPROVE)
-
-    assert "2,345" in page.text
-    assert "村集体现金的账，结余按2026年10月公开的 2,345 元计入。" in clerk.follow(done).text

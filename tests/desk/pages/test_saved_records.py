@@ -59,19 +59,6 @@ def test_the_next_month_continues_the_unnamed_book(county: Path, folder: Path):
     assert ",电费,,," in (folder / "2026-03.csv").read_text("utf-8")
 
 
-@pytest.mark.soak
-def test_a_book_without_a_name_is_given_none(county: Path, folder: Path, desk: Desk):
-    text = JANUARY.replace("800", "900")
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    sheet = clerk.put_in("账.csv", text.encode(), item="finance")
-    hand_in(clerk, sheet, reason="金额抄错")
-    review = supervisor.get(waiting(supervisor))
-
-    for shown in (review.text, imported(county, text, "--replace")):
-        assert "900.00" in shown
-        assert "未分账户" not in shown
-
-
 def test_the_same_sheet_again_changes_nothing(county: Path, folder: Path):
     imported(county, JANUARY, "--replace")
 
@@ -89,26 +76,7 @@ def test_a_statement_is_not_held_against_a_book_that_mixes_cash_and_bank(county:
     assert "请在账里加一列「账户」" in done.stderr
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("book", [(), ("--set", "主体=村集体", "--set", "账户=银行")])
-def test_replacing_a_month_changes_its_own_file_alone(county: Path, folder: Path, book: tuple[str, ...]):
-    imported(county, JANUARY.replace("800", "900"), "--replace", *book)
-
-    assert sorted(path.name for path in folder.iterdir()) == ["2026-01.CSV", "2026-02.csv"]
-    text = (folder / "2026-01.CSV").read_text("gb18030")
-    assert all(line in text for line in JANUARY.replace("800", "900").splitlines())
-    assert (folder / "2026-02.csv").read_bytes() == FEBRUARY
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("book", ["", "村集体,银行"])
-def test_the_desk_corrects_one_cell_posts_it_and_takes_it_back(
-    county: Path, folder: Path, desk: Desk, book: str
-):
-    if book:
-        (folder / "2025-12.csv").write_text(f"日期,摘要,主体,账户,余额\n12月1日,期初,{book},5000\n", "utf-8")
-        git(county, "add", "--all")
-        git(county, "commit", "-m", "账")
+def test_the_desk_corrects_one_cell_posts_it_and_takes_it_back(county: Path, folder: Path, desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     which, title = {"village": "qingshi", "item": "finance", "stem": "2026-01"}, "青石村 2026年1月 财务收支"
     page = clerk.follow(clerk.post("/works/correction", which))

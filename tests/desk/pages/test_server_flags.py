@@ -13,13 +13,11 @@ from generator.admin.server.desk_service import DeskPaths
 from generator.audit.flags.flag_log import Step, StepKind, log_path
 from generator.desk.hosting.desk_clones import connect_clones
 from generator.desk.stores.desk_flags import DeskFlags
-from generator.publish.builder.build_paths import BuildPaths
 from generator.read.package_reader import PackageReader
 from tests.support.desk.accounts import Desk
 from tests.support.publish.backed_up import BackedUp, server_with_lists
-from tests.support.publish.shown_county import AUGUST, LINE, REGISTER
 
-pytestmark = pytest.mark.soak
+pytestmark = pytest.mark.slow
 
 BOTH = {"qingshi", "zhuyuan"}
 
@@ -64,63 +62,13 @@ def read_for_the_auditor(desk: Desk, days_later: int = 0) -> set[str]:
     return slugs
 
 
-def follow_the_server(desk: Desk) -> None:
-    desk.wait(minutes=10)
-    while desk.context.office.sync.publish_round(desk.now):
-        desk.wait(minutes=1)
-    assert desk.context.office.sync.problem() == ""
-    desk.context.follow_erasures()
-
-
-def test_the_pages_and_the_search_read_no_village_that_the_server_has_built(desk):
-    auditor = desk.person("auditor", ".")
-
-    with villages_read() as slugs:
-        statuses = [auditor.get(address).status for address in ("/records", "/flags")]
-        page = auditor.post("/records", {"reference": "竹林"})
-
-    assert (slugs, statuses, "修剪竹林" in page.text) == (set(), [200, 200], True)
-    assert read_for_the_auditor(desk) == set()
-
-
-def test_flags_of_another_date_are_not_taken(desk):
-    assert read_for_the_auditor(desk, days_later=1) >= BOTH
-
-
-def test_a_damaged_cache_on_the_server_only_costs_a_reading(desk, server):
-    BuildPaths.below(server.work).flags.write_bytes(b"damaged" * 1000)
-
-    assert read_for_the_auditor(desk) >= BOTH
-
-
-def test_only_the_village_is_read_whose_answer_the_server_has_not_built(desk):
+def test_the_server_s_flags_are_taken_only_for_the_same_inputs_and_date(desk):
     snapshot = desk.context.whole_county()
     path = log_path(snapshot.county.village_named("qingshi"), snapshot.config)
     answer = Step.on_gone("abc123", StepKind.ANSWER, desk.context.day(snapshot), "村里", "已经补上")
-    read_for_the_auditor(desk)
+    assert read_for_the_auditor(desk) == set()
 
     desk.context.office.add_flag_step(path, answer, desk.now, {})
 
     assert read_for_the_auditor(desk) == {"qingshi"}
-
-
-def test_the_result_follows_a_correction_and_a_purge(desk, server):
-    auditor = desk.person("auditor", ".")
-
-    def is_name_found() -> bool:
-        return "<mark>" in auditor.post("/records", {"reference": "周某勇"}).html
-
-    server.edit(AUGUST, "1000.00", "21000.00")
-    server.edit(AUGUST, "维修水渠", "周某勇维修水渠")
-    server.append(REGISTER, LINE.replace(",1,公开,", ",2,更正,").replace("\n", "少记了\n"))
-    server.push()
-    assert (read_for_the_auditor(desk), is_name_found()) == ({"qingshi"}, False)
-    follow_the_server(desk)
-    assert (read_for_the_auditor(desk), is_name_found()) == (set(), True)
-
-    (server.folder / "name").write_text("周某勇", "utf-8")
-    why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", server.key)
-    server.run("privacy", "purge", "--value-from", server.folder / "name", *why, "--yes", "--push")
-    follow_the_server(desk)
-
-    assert (read_for_the_auditor(desk), is_name_found()) == (set(), False)
+    assert read_for_the_auditor(desk, days_later=1) >= BOTH

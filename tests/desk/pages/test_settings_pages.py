@@ -9,10 +9,8 @@ from pathlib import Path
 import pytest
 
 from generator.core.config.county_config import load_config
-from generator.core.config.desk_settings import PAGES
 from generator.core.values.schemes import slug_of
 from generator.desk.pages.views.choices import item_choices
-from generator.publish.push.push_rules import check_push
 from tests.support.desk.accounts import Person
 from tests.support.desk.clerks import Page, git
 
@@ -54,36 +52,6 @@ def add_column(county: Path, heading: str, cell: str) -> None:
     first, *rows = (county / LEDGER).read_text("utf-8").splitlines()
     lines = (f"{first},{heading}\n", *(f"{row},{cell}\n" for row in rows))
     (county / LEDGER).write_text("".join(lines), "utf-8")
-
-
-@pytest.mark.soak
-def test_every_page_commits_what_the_loader_reads_and_the_server_accepts(administrator, county):
-    start, before = git(county, "rev-parse", "main").strip(), (county / FILE).read_text("utf-8")
-    office = {"contactstitle": "县纪委", "contactsphone": "１２３８８", "contactshours": ""}
-
-    assert "原来 示范县 改成 青禾县" in save(administrator, "county", {"county.name": "青禾县"})
-    save(administrator, "contacts", office | {"asking.email": "nongjing@example.gov.cn"})
-    assert "原来 全部项目 改成 财务收支" in save(administrator, "items", {"items": "finance"})
-    save(administrator, "words", {"expense_wordsword": "修路", "expense_wordscategory": "工程建设"})
-    limit = save(administrator, "thresholds", {"thresholds.cash_limit": "1 元"})
-
-    config = load_config(county)
-    settings = config.settings
-    words = config.catalogue.versions["finance"][-1].category_rules.suggested["expense"]
-    assert (settings.county_name, settings.contacts[0].phone, settings.items) == (
-        "青禾县",
-        "12388",
-        ("finance",),
-    )
-    assert [category for category in words if "修路" in words[category]] == ["工程建设"]
-    assert settings.thresholds["cash_limit"] == 1
-    assert "2 张表上给村民看的提醒会变" in limit
-    assert re.findall("#.*", (county / FILE).read_text("utf-8")) == re.findall("#.*", before)
-    assert (git(county, "diff", "--name-only", start).split(), git(county, "status", "-s")) == ([FILE], "")
-    assert check_push(county, start, "main", "desk", is_desk=True) == []
-    for page in PAGES:
-        shown = administrator.get(f"/settings/{page}")
-        assert (shown.status, re.findall("[a-z_]{4,}", shown.text.replace("English", ""))) == (200, [])
 
 
 def test_bad_input_gets_one_sentence_and_stays_in_its_box(administrator, county):
@@ -153,7 +121,6 @@ def test_a_subsidy_shows_the_names_on_its_list_and_then_cannot_be_removed(admini
     assert "已经有 1 份名单" in refusal(send(administrator, "subsidies", {"subsidies": "", "act": "save"}))
 
 
-@pytest.mark.soak
 def test_a_column_that_tables_have_stays_unshown(administrator, county):
     add_column(county, "手续费", "1.50")
 

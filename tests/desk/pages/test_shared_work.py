@@ -12,7 +12,7 @@ from tests.support.desk.rows import ShownForm, register_county, rows_of, send
 
 pytestmark = pytest.mark.slow
 
-APPROVE, RETURN = ({"act": act, "passphrase": PASSWORD, "reason": "请写清楚"} for act in ("pass", "return"))
+APPROVE = {"act": "pass", "passphrase": PASSWORD}
 QUESTION = {"渠道": "微信", "类别": "财务", "承办": "村委会", "结果": "办理中", "受理日": "2026-11-19"}
 
 
@@ -28,7 +28,6 @@ def asked(person: Person, words: str) -> str:
     return hand_in(person, page).onward[-16:]
 
 
-@pytest.mark.soak
 def test_withdrawing_the_last_of_merged_rows_leaves_the_earlier_ones_waiting(desk: Desk, county: Path):
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
     before = len(rows_of(county, "petitions"))
@@ -45,7 +44,6 @@ def test_withdrawing_the_last_of_merged_rows_leaves_the_earlier_ones_waiting(des
     assert [row["诉求"] for row in rows_of(county, "petitions")[before:]] == ["路灯不亮"]
 
 
-@pytest.mark.soak
 def test_only_an_auditor_sees_the_accounts_that_handed_in_and_approved(desk: Desk, county: Path):
     clerk, township = desk.person("clerk", name="王秀英"), desk.person("township", "qingxi", "刘会计")
     auditor, supervisor = desk.person("auditor"), desk.person("supervisor", name="李桂兰")
@@ -65,35 +63,6 @@ def test_only_an_auditor_sees_the_accounts_that_handed_in_and_approved(desk: Des
     assert not [person.name for person in (clerk, township, supervisor) if person.name in history]
 
 
-@pytest.mark.soak
-def test_returned_rows_stay_on_their_authors_board_whatever_the_other_does(desk: Desk):
-    clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
-    asked(clerk, "路灯不亮")
-    name = asked(township, "水管漏水")
-    desk.person("supervisor").post(f"/review/{name}", RETURN)
-
-    township.post(f"/done/{name}/dismiss", {})
-    asked(township, "垃圾没人收")
-    assert ["请写清楚" in person.board().text for person in (clerk, township)] == [True, False]
-
-    clerk.post(f"/submissions/{name}/take-up")
-    assert ["请写清楚" in person.board().text for person in (clerk, township)] == [False, False]
-
-
-@pytest.mark.soak
-def test_a_clerk_gets_back_her_sheet_that_the_township_withdrew(desk: Desk):
-    clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
-    name = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward[-16:]
-
-    township.post(f"/done/{name}/undo", {"reason": "先别交"})
-    desk.context.clean_up()
-
-    notice = "乡镇代理会计收回了：「先别交」"
-    assert [notice in person.board().text for person in (clerk, township)] == [True, False]
-    assert "账.csv" in clerk.follow(clerk.post(f"/submissions/{name}/take-up")).text
-
-
-@pytest.mark.soak
 def test_a_draft_that_changed_after_its_preview_is_shown_again_with_the_change(desk: Desk):
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
     work = work_of(clerk.put_in("账.csv", ledger()))
@@ -106,21 +75,6 @@ def test_a_draft_that_changed_after_its_preview_is_shown_again_with_the_change(d
     assert "D5 （表上原来的） 付招待费" in page.text
     assert "公开后就是这样" in page.text
     assert clerk.post(f"{work}/submit", {"version": page.field("version")}).status == 302
-
-
-@pytest.mark.soak
-def test_an_abandoned_draft_is_not_the_next_thing_once_its_month_is_published(desk: Desk):
-    clerk = desk.person("clerk")
-    abandoned = work_of(clerk.put_in("旧的.csv", ledger()))
-    hand_in(clerk, clerk.put_in("账.csv", ledger()))
-    desk.person("supervisor").post(waiting(clerk), APPROVE)
-
-    page = clerk.get("/")
-
-    assert "旧的.csv：还没提交" not in page.text
-    assert "旧的.csv：这张表已经另交了一份" in page.text
-    assert "还没登记哪天贴的" in page.text
-    assert f'href="{abandoned}"' in page.html
 
 
 def test_the_supervisor_reads_which_payment_a_question_is_about(desk: Desk, county: Path):

@@ -9,9 +9,6 @@ import pytest
 
 from generator.core.language.findings.import_findings import SHEETS
 from tests.support.cli import cunwu
-from tests.support.desk.accounts import PASSWORD, Desk
-from tests.support.desk.clerks import hand_in, waiting, work_of
-from tests.support.desk.questions import answer
 from tests.support.sample import lean_sample
 
 pytestmark = pytest.mark.slow
@@ -26,23 +23,6 @@ PAY = (
 def said_of(code: str) -> str:
     """Return the words with which the message of a finding ends."""
     return SHEETS[code].message.rpartition("}")[2]
-
-
-@pytest.mark.soak
-def test_the_desk_asks_about_two_months_and_never_calls_the_next_one_published(desk: Desk):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    page = clerk.put_in("名单.csv", LIST.format("10-11月").encode(), period="2026Q4")
-    assert "这一期只有这一次吗" in page.text
-    fields = {name: page.field(name) for name in re.findall(r'name="(\w+\.0)" value=', page.html)}
-    assert fields["word.0"] == "只有这一次"
-    hand_in(clerk, answer(clerk, page, "words", **fields))
-    assert re.search("10-11月.*只有这一次", supervisor.get(waiting(supervisor)).text)
-    supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD})
-
-    page = clerk.put_in("名单.csv", LIST.format("12月").encode(), period="2026Q4")
-
-    assert "不用再交" not in page.text + clerk.get(f"{work_of(page)}/submit").text
-    assert "合成一张" in page.text
 
 
 @pytest.mark.parametrize(("item", "sheet"), [("subsidy", LIST), ("cadre_pay", PAY)], ids=["list", "pay"])

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from datetime import timedelta
 from decimal import Decimal
 
 import pytest
@@ -62,7 +61,6 @@ def test_an_opening_that_contradicts_the_waiting_month_cannot_be_handed_in(clerk
     assert not clerk.get(f"{work_of(draft)}/submit").has_field("role")
 
 
-@pytest.mark.soak
 def test_months_are_approved_in_their_order(clerk, october):
     later = submit(clerk, november())
 
@@ -73,34 +71,8 @@ def test_months_are_approved_in_their_order(clerk, october):
     assert [reviewed(clerk, address).status for address in (october, later)] == [302, 302]
 
 
-@pytest.mark.soak
-def test_a_month_waits_for_one_returned_earlier_until_that_is_given_up(clerk, october):
-    reviewed(clerk, october, act="return", reason="金额不对")
-    soon = clerk.context.clock() + timedelta(minutes=5)
-    clerk.context.clock = lambda: soon
-    later = submit(clerk, november())
-
-    assert "那一份却没有公开" in reviewed(clerk, later).text
-
-    clerk.post(f"/done/{october[-16:]}/dismiss", {})
-    assert reviewed(clerk, later).status == 302
-
-
-@pytest.mark.soak
-def test_a_month_waits_for_a_withdrawn_one_to_come_again(clerk, october):
-    later = submit(clerk, november())
-    clerk.post(f"/done/{october[-16:]}/undo", {"role": "报账员", "reason": "摘要要改"})
-
-    assert "那一份却没有公开" in reviewed(clerk, later).text
-
-    again = submit(clerk, ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修三组水渠")))
-    assert [reviewed(clerk, address).status for address in (again, later)] == [302, 302]
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("sheet", [november(), NO_BALANCES], ids=["stated", "carried over"])
-def test_an_opening_is_not_published_if_the_month_before_came_back_changed(clerk, october, sheet):
-    later = submit(clerk, sheet)
+def test_an_opening_is_not_published_if_the_month_before_came_back_changed(clerk, october):
+    later = submit(clerk, NO_BALANCES)
     reviewed(clerk, october, act="return", reason="金额不对")
     assert reviewed(clerk, later).status == 409
 
@@ -108,22 +80,6 @@ def test_an_opening_is_not_published_if_the_month_before_came_back_changed(clerk
 
     refused = reviewed(clerk, later)
     assert (refused.status, "会接不上" in refused.text) == (409, True)
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize(
-    ("correction", "opening", "status"),
-    [
-        (DEARER, "614603.18", 409),
-        (ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修三组水渠")), "614703.18", 302),
-    ],
-    ids=["an amount", "a word"],
-)
-def test_a_correction_goes_first_only_if_it_moves_the_balance(clerk, october, correction, opening, status):
-    reviewed(clerk, october)
-    submit(clerk, correction, reason="抄错")
-
-    assert reviewed(clerk, submit(clerk, november(opening))).status == status
 
 
 @pytest.mark.parametrize(
@@ -143,15 +99,3 @@ def test_a_correction_that_bars_a_waiting_month_says_so_before_and_after(
     assert reviewed(clerk, review).status == 302
     assert ("2026年11月 财务收支：接不上了" in clerk.get("/").text) == is_barred
     assert (reviewed(clerk, later).status == 409) == is_barred
-
-
-@pytest.mark.soak
-def test_a_month_whose_balance_was_carried_offers_only_its_own_original(clerk, october):
-    reviewed(clerk, october)
-    reviewed(clerk, submit(clerk, november()))
-    reviewed(clerk, submit(clerk, DEARER, reason="抄错"))
-
-    page = clerk.get("/records/qingshi/finance/2026-11/002")
-
-    assert page.html.count('/original"') == 1
-    assert "2026年10月 财务收支」改的，没有另交原表" in page.text

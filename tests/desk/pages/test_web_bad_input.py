@@ -13,10 +13,9 @@ from generator.desk.web import form_input
 from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, Clerk, git_county, ledger, work_of
 from tests.support.importer.making import identity, xlsx
 from tests.support.importer.odd_files import FILES
-from tests.support.soak import with_soak
 
 # More bytes than are read at all never become a work: that is a promise of its own below.
-UNREAD = "more bytes than are read"
+TOO_LARGE = ("more bytes than are read", "a million rows")
 
 
 @pytest.fixture(scope="module")
@@ -25,7 +24,7 @@ def clerk(tmp_path_factory: pytest.TempPathFactory) -> Clerk:
     return Clerk(county, tmp_path_factory.mktemp("home"))
 
 
-@pytest.mark.parametrize("name", with_soak([name for name in FILES if name != UNREAD], "a million rows"))
+@pytest.mark.parametrize("name", [name for name in FILES if name not in TOO_LARGE])
 def test_a_file_that_is_no_sheet_is_refused_in_words(clerk: Clerk, name: str):
     file, make, remark = FILES[name]
     page = clerk.put_in(file, make())

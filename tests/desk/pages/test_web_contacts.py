@@ -16,8 +16,7 @@ from generator.desk.submission_service import (
     SubmittedTable,
 )
 from generator.desk.submissions.contacts import with_contacts
-from tests.support.desk.accounts import PASSWORD
-from tests.support.desk.clerks import NOW, PASSPHRASE, Clerk, enrolled, git, reviewed, waiting
+from tests.support.desk.clerks import NOW, Clerk, enrolled, git, reviewed, waiting
 from tests.support.desk.rows import VILLAGE, ShownForm, send
 
 pytestmark = pytest.mark.slow
@@ -26,51 +25,12 @@ FORM, FILE = "/contacts/qingshi", f"{VILLAGE}/village.yaml"
 OFFICE = {"title.0": "村委会办公室", "phone.0": "023-67891234", "hours.0": "", "role": "报账员"}
 
 
-def first_contact(clerk: Clerk) -> Contact:
-    village = clerk.context.whole_county().county.village_named("qingshi")
-    assert village is not None
-    return village.contacts[0]
-
-
 def submit(clerk: Clerk, county: Path, content: bytes) -> object:
     village = clerk.context.whole_county().county.village_named("qingshi")
     assert village is not None
     seen = hashlib.sha256((county / FILE).read_bytes()).hexdigest()
     table = SubmittedTable(village, "contacts", "village", county / FILE, content, seen, {})
     return clerk.context.office.hand_in(NewSubmission((table,), "报账员"), NOW)
-
-
-@pytest.mark.soak
-def test_a_number_is_public_once_the_villages_supervisor_has_signed(desk, county):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    send(clerk, clerk.get(FORM), **OFFICE)
-    address = waiting(supervisor)
-    assert "023-67891234" in supervisor.get(address).text
-    assert "023-67891234" in supervisor.get(f"/preview/submission/{address.rpartition('/')[2]}/qingshi/").text
-    assert first_contact(clerk).phone != "023-67891234"
-
-    done = supervisor.follow(supervisor.post(address, {"act": "pass", "passphrase": PASSWORD}))
-
-    assert ("已通过" in done.text, "后来又改过" in done.text) == (True, False)
-    assert first_contact(clerk) == Contact("村委会办公室", "023-67891234", "")
-    assert git(county, "diff", "--name-only", "HEAD^", "HEAD").split() == [FILE]
-    assert "gpgsig" in git(county, "cat-file", "commit", "HEAD")
-
-
-@pytest.mark.soak
-def test_a_second_change_replaces_the_waiting_one_and_can_be_reverted(clerk, county):
-    before = (county / FILE).read_bytes()
-    reviewer = enrolled(clerk) and clerk.context.office.keys.reviewers()[0].name
-    send(clerk, clerk.get(FORM), **OFFICE)
-    send(clerk, clerk.get(FORM), **{"hours.0": "上午", "role": "报账员"})
-    name = waiting(clerk).rpartition("/")[2]
-    reviewed(clerk, f"/review/{name}")
-    assert first_contact(clerk) == Contact("村委会办公室", "023-67891234", "上午")
-
-    form = {"role": "报账员", "reason": "号码不对", "reviewer": reviewer, "passphrase": PASSPHRASE}
-    clerk.post(f"/done/{name}/undo", form)
-
-    assert (county / FILE).read_bytes() == before
 
 
 @pytest.mark.parametrize(

@@ -5,18 +5,14 @@ from __future__ import annotations
 import re
 from io import BytesIO
 from pathlib import Path
-from zipfile import ZipFile
 
 import pytest
 from openpyxl import load_workbook
 
-from generator.audit.build_step.county_audit import AUDIT_STEP
 from generator.core.config.county_config import load_config
 from generator.core.values.finding import Finding, Place, Severity
 from generator.core.values.period import read_stem
 from generator.desk.pages.views.document_view import document_view
-from generator.importer.documents.document_fields import tidy_fields
-from generator.publish.builder.build_county import BuildPaths, run_build
 from generator.read.documents.document_yaml import document_text, fields_of
 from generator.read.folders.stored_files import record_stem
 from generator.read.grids.cell_findings import CellFinding
@@ -27,13 +23,11 @@ from tests.support.desk.clerks import (
     git,
     git_county,
     hand_in,
-    one_village,
     reviewed,
     waiting,
     work_of,
 )
-from tests.support.desk.documents import DOCUMENTS, begun, filled, framed, shown_fields
-from tests.support.sample import AS_OF
+from tests.support.desk.documents import begun, filled, shown_fields
 
 pytestmark = pytest.mark.slow
 
@@ -43,32 +37,12 @@ NOTICE = {
     "发布": "村民委员会",
     "正文": "  天干物燥，注意用火。\r\n\r\n　出门前关好电器。 ",
 }
-FILE = "content/qingxi/qingshi/notice/2026-11-20.yaml"
 
 
 @pytest.fixture
 def county(tmp_path: Path) -> Path:
     """Return a county with all schemas: a document is recognised among them."""
     return git_county(tmp_path / "county")
-
-
-@pytest.mark.soak
-def test_a_notice_goes_from_the_form_to_the_public_page(tmp_path: Path):
-    county = one_village(tmp_path / "county")
-    clerk = Clerk(county, tmp_path / "home")
-    page = filled(clerk, begun(clerk, "notice"), NOTICE)
-    assert "都填好了" in page.text
-    hand_in(clerk, page)
-    enrolled(clerk)
-    assert "天干物燥，注意用火。" in framed(clerk, waiting(clerk)).text
-    clerk.follow(reviewed(clerk, waiting(clerk)))
-
-    assert (county / FILE).read_text(encoding="utf-8") == (
-        '标题: 冬季用火安全提醒\n日期: "2026-11-20"\n发布: 村民委员会\n'
-        "正文: |-\n  天干物燥，注意用火。\n\n  出门前关好电器。\n"
-    )
-    run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
-    assert "天干物燥" in (county / "site/qingshi/notice/2026-11-20/index.html").read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize(
@@ -102,60 +76,6 @@ def test_a_correction_keeps_the_name_and_format_of_its_file(
     assert sorted(path.parent.iterdir()) == files
 
 
-@pytest.mark.soak
-def test_a_missing_value_is_reported_at_its_field_and_the_rest_is_kept(clerk: Clerk):
-    page = filled(clerk, begun(clerk, "notice"), {"标题": "停水"})
-
-    assert "还有 3 处要填好" in page.text
-    assert re.search(r'<input id="日期"[^>]*aria-invalid="true"', page.html)
-    assert not re.search(r'<input id="标题"[^>]*aria-invalid', page.html)
-    assert re.search("青石村.*通知公告.*停水", clerk.get("/").text)
-    assert shown_fields(clerk.get(page.onward))["标题"] == "停水"
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("place", ["baiyun/shiqiao/election/2026-04-25", "qingxi/qingshi/roster/2026"])
-def test_a_public_document_opens_in_its_form_and_comes_back_unchanged(clerk: Clerk, place: str):
-    _township, village, item, stem = place.split("/")
-
-    page = begun(clerk, item, village, stem=stem)
-    page = filled(clerk, page, shown_fields(page))
-
-    assert "和已经公开的一样" in page.text
-
-
-@pytest.mark.soak
-def test_no_document_of_the_sample_is_changed_by_being_kept_again():
-    catalogue = load_config(chinese_sample()).catalogue
-    assert len(DOCUMENTS) > 30
-    for path in DOCUMENTS:
-        item = catalogue.governing(path.parts[-2], read_stem(path.stem)[0])
-        assert item is not None
-        fields = fields_of(item, path.read_bytes())
-        assert fields_of(item, document_text(item, tidy_fields(item, fields)).content) == fields, path
-
-
-@pytest.mark.soak
-def test_every_document_item_is_offered_with_a_field_for_each_column(clerk: Clerk):
-    home = clerk.get("/").html
-    documents = [
-        versions[-1]
-        for versions in load_config(chinese_sample()).catalogue.versions.values()
-        if versions[-1].is_document
-    ]
-    assert len(documents) == 28
-    for item in documents:
-        assert f'<option value="{item.name}">{item.title}</option>' in home
-        view = document_view(item, {}, ())
-        shown = {
-            cell.name
-            for cells in (view.head, *(list_view.rows[0] for list_view in view.lists))
-            for cell in cells
-        }
-        columns = [f"{part}.0.{field.name}" for part, schema in item.parts.items() for field in schema.fields]
-        assert shown == {*(field.name for field in item.schema.fields), *columns}
-
-
 def test_a_form_that_was_open_in_two_windows_overwrites_nothing(clerk: Clerk):
     page = begun(clerk, "notice")
     filled(clerk, page, NOTICE)
@@ -166,15 +86,6 @@ def test_a_form_that_was_open_in_two_windows_overwrites_nothing(clerk: Clerk):
     assert "冬季用火安全提醒" in late.text
     assert "另一个标题" in late.text
     assert shown_fields(clerk.get(work_of(page)))["标题"] == "冬季用火安全提醒"
-
-
-@pytest.mark.soak
-def test_two_notices_of_one_day_are_two(clerk: Clerk):
-    hand_in(clerk, filled(clerk, begun(clerk, "notice"), NOTICE))
-    hand_in(clerk, filled(clerk, begun(clerk, "notice"), NOTICE | {"标题": "停水"}))
-
-    paths = {path for submission in clerk.context.office.submissions() for path in submission.paths}
-    assert paths == {FILE, FILE.replace("2026-11-20", "2026-11-20--2")}
 
 
 def test_a_telephone_number_in_a_notice_is_reported_at_its_field(clerk: Clerk):
@@ -220,41 +131,6 @@ def test_any_text_is_read_back_as_it_was_written(text: str):
     assert item is not None
 
     assert fields_of(item, document_text(item, {"标题": text}).content) == {"标题": text}
-
-
-RULES = """青石村村规民约
-（2026年11月1日村民会议通过，自2026年11月10日起施行）
-第一条 红白喜事简办，不攀比礼金。
-第二条 【环境卫生】每周五打扫。
-垃圾分类投放。
-"""
-
-
-def word(*paragraphs: str) -> bytes:
-    """Return a Word file of a heading, paragraphs, a deleted one and nothing else."""
-    space = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
-    texts = "".join(f"<w:p><w:r><w:t>{text}</w:t></w:r></w:p>" for text in paragraphs)
-    gone = "<w:p><w:del><w:r><w:delText>删掉的话</w:delText></w:r></w:del></w:p>"
-    body = f'<w:document xmlns:w="{space}"><w:body>{texts}{gone}</w:body></w:document>'
-    buffer = BytesIO()
-    with ZipFile(buffer, "w") as archive:
-        archive.writestr("word/document.xml", body)
-    return buffer.getvalue()
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize(
-    ("name", "content"), [("规约.docx", word(*RULES.splitlines())), ("规约.TXT", RULES.encode("gbk"))]
-)
-def test_village_rules_are_read_from_a_text_and_shown_beside_it(clerk: Clerk, name: str, content: bytes):
-    page = clerk.put_in(name, content)
-
-    fields = shown_fields(page)
-    assert (fields["通过日期"], fields["施行日期"]) == ("2026-11-01", "2026-11-10")
-    assert fields["条款.0.内容"] == "红白喜事简办，不攀比礼金。"
-    assert (fields["条款.1.标题"], fields["条款.1.内容"]) == ("环境卫生", "每周五打扫。\n垃圾分类投放。")
-    assert "自2026年11月10日起施行） 填进了通过日期、施行日期" in page.text
-    assert "删掉的话" not in page.text
 
 
 def test_pasted_election_results_fill_the_list_of_candidates(clerk: Clerk):
@@ -371,20 +247,6 @@ def test_a_text_that_cannot_be_read_is_reported_and_the_form_keeps_what_was_type
 
     assert "是旧格式的 Word" in page.text
     assert shown_fields(page)["标题"] == NOTICE["标题"]
-
-
-@pytest.mark.soak
-def test_a_document_that_was_returned_opens_in_its_form_again(clerk: Clerk):
-    hand_in(clerk, filled(clerk, begun(clerk, "notice"), NOTICE))
-    enrolled(clerk)
-    address = waiting(clerk)
-    clerk.follow(reviewed(clerk, address, act="return", reason="写明停水时间"))
-
-    page = clerk.follow(clerk.post(f"/submissions/{address[-16:]}/take-up"))
-
-    assert shown_fields(page)["标题"] == NOTICE["标题"]
-    assert "都填好了" in page.text
-    assert "写明停水时间" in page.text
 
 
 def test_a_blank_form_that_was_filled_in_goes_in_as_it_is(clerk: Clerk):

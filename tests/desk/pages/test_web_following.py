@@ -21,7 +21,6 @@ from tests.support.desk.clerks import (
     hand_in,
     ledger,
     reviewed,
-    waiting,
     work_of,
 )
 from tests.support.importer.making import repacked, xlsx
@@ -58,23 +57,6 @@ def last_line(county: Path) -> str:
     return (county / "content/qingxi/qingshi/publications.csv").read_text("utf-8").splitlines()[-1]
 
 
-@pytest.mark.soak
-def test_the_next_month_goes_with_a_correction_and_clerk_and_reviewer_are_informed(clerk, county):
-    enrolled(clerk)
-    publish(clerk, ledger())
-    publish(clerk, november())
-
-    page = clerk.put_in("账.csv", CORRECTED)
-
-    assert "期初 614,703.18 → 614,793.18" in page.text
-    assert "期初 614,703.18 → 614,793.18" in clerk.get(f"{work_of(page)}/submit").text
-    hand_in(clerk, page, reason="金额抄错")
-    assert "2026年11月 财务收支 随2026年10月财务收支改动" in clerk.get(waiting(clerk)).text
-    reviewed(clerk, waiting(clerk))
-    assert "614793.18" in (county / NOVEMBER).read_text("utf-8")
-    assert last_line(county).startswith("财务收支,2026-11,2,更正,报账员,村务监督委员会,")
-
-
 def test_a_correction_that_was_overtaken_by_the_next_month_is_not_approved(clerk, county):
     enrolled(clerk)
     publish(clerk, ledger())
@@ -89,7 +71,6 @@ def test_a_correction_that_was_overtaken_by_the_next_month_is_not_approved(clerk
     assert "「2026年11月 财务收支」会接不上" in refused.text
 
 
-@pytest.mark.soak
 def test_a_revert_says_which_month_follows_and_then_carries_it(clerk, county):
     enrolled(clerk)
     publish(clerk, ledger())

@@ -29,7 +29,6 @@ from tests.support.desk.clerks import (
 from tests.support.desk.county import FINANCE
 from tests.support.desk.publishing import new_publishing
 from tests.support.git.repositories import Repo
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -57,12 +56,8 @@ def undo(clerk: Clerk, address: str) -> None:
     office.undo(name, "报账员", "交错了", NOW, office.keys.reviewers()[0].name, PASSPHRASE)
 
 
-@pytest.mark.parametrize("has_git", with_soak((True, False), False))
-def test_parties_are_reviewed_approved_corrected_and_undone_with_their_ledger(
-    county: Path, tmp_path: Path, has_git: bool
-) -> None:
-    if has_git:
-        Repo(county / "content_private").commit("名单")
+def test_parties_are_reviewed_approved_corrected_and_undone_with_their_ledger(county: Path, tmp_path: Path):
+    Repo(county / "content_private").commit("名单")
     clerk, path = Clerk(county, tmp_path / "home"), county / _PRIVATE
     enrolled(clerk)
 

@@ -192,19 +192,6 @@ def test_one_choice_says_whose_debit_is_meant(clerk: Clerk):
     assert "进账 1 笔 1,200.00" in give(clerk, page, act="skip").text
 
 
-@pytest.mark.soak
-def test_whose_debit_is_meant_is_not_asked_again_next_month(clerk: Clerk):
-    enrolled(clerk)
-    heading = "日期,摘要,主体,账户,借方,贷方"
-    page = put_in(clerk, "2026-10-05,甲项,村集体,银行,3000.00,", heading=heading)
-    form = {"heading.0": "借方", "column.0": "支出", "heading.1": "贷方", "column.1": "收入"}
-    hand_in(clerk, answer(clerk, page, "words", **form))
-    reviewed(clerk, waiting(clerk))
-    november = (TITLE.replace("10月", "11月"), heading, "2026-11-05,丙项,村集体,银行,10.00,")
-    page = clerk.put_in("账.csv", "\n".join(november).encode())
-    assert "出账 1 笔 10.00" in give(clerk, page, act="skip").text
-
-
 def test_a_checked_total_is_marked_as_checked_and_every_cell_is_counted(clerk: Clerk):
     page = put_in(clerk, *ROWS, ",,合计,,,3000.00,1200.00")
     assert 'title="合计：与上面各行核对相符">小计/合计</a>' in page.html

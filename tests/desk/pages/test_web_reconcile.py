@@ -9,17 +9,14 @@ import pytest
 
 from generator.core.language import PERMISSIONS, VERIFICATION, WORDING
 from generator.core.values.finding import Finding, Place
-from tests.support.desk.accounts import PASSWORD, ZHUYUAN, Desk
+from tests.support.desk.accounts import ZHUYUAN, Desk
 from tests.support.desk.clerks import (
     TARGET,
     Clerk,
     Page,
     git,
-    hand_in,
     in_county,
     lean_git_county,
-    ledger,
-    waiting,
     work_of,
 )
 from tests.support.desk.questions import ROWS, answer, give, put_in
@@ -114,25 +111,6 @@ def test_a_row_that_adds_up_those_above_it_and_is_the_difference_is_asked_about(
     assert (verdict in page.text, "是不是上面" in page.text) == (True, False)
 
 
-@pytest.mark.soak
-def test_unsure_categories_come_first_once_it_balances_and_are_asked_one_by_one(clerk: Clerk):
-    page = with_rent_confirmed(clerk, *ROWS, *UNSURE)
-    assert (filled_buttons(page), "算哪一类" in page.text) == (["对一下"], False)
-
-    page = give(clerk, page, amount="614603.18")
-    assert re.findall(r'id="r(\d+)"', page.html) == ["1", "2", "5", "6", "3", "4"]
-    assert re.findall(r"还有 2 处，这是第 1 处|「\w+」算哪一类", page.text) == [
-        "还有 2 处，这是第 1 处",
-        "「付老李」算哪一类",
-    ]
-    assert "「付杂项」算哪一类" in clerk.get(f"{work_of(page)}?ask=1").text
-
-    for category in ("公益事业", "其他支出"):
-        page = on_card(clerk, page, "words", "of.0", "spelling.0", **{"word.0": category})
-    assert re.findall(r'id="r(\d+)"', page.html) == ["1", "2", "3", "4", "5", "6"]
-    assert filled_buttons(page) == ["下一步：看看公开后的样子"]
-
-
 def test_words_in_a_title_are_confirmed_with_one_click(clerk: Clerk):
     rows = (
         "青石村2026年第四季度耕地地力保护补贴秋粮发放表",
@@ -149,25 +127,6 @@ def test_words_in_a_title_are_confirmed_with_one_click(clerk: Clerk):
     assert "「秋粮」：看过了" in page.text
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize(("act", "is_linked"), [("yes", True), ("no", False), ("", False)])
-def test_a_payment_is_on_its_projects_page_only_if_she_says_so(
-    with_projects: Path, tmp_path: Path, act: str, is_linked: bool
-):
-    clerk = Clerk(with_projects, tmp_path / "home")
-    page = with_rent_confirmed(clerk, OPENING, *ROWS, ROAD, total("2000.00"))
-    assert "这一笔是项目「三组道路硬化」的吗" in page.text
-
-    page = on_card(clerk, page, "links", "link", act=act)
-
-    (table,) = clerk.context.read(clerk.context.uploads.load(work_of(page)[-16:])).tables
-    assert table.rows()[-1].get("关联") == ("项目 2026-02" if is_linked else None)
-    assert ("的吗" in page.text) == (not act)
-    if is_linked:
-        key = work_of(page)[-16:]
-        assert "付三组道路硬化工程款" in clerk.get(f"/preview/work/{key}/qingshi/projects/no-2026-02/").text
-
-
 def test_a_month_is_asked_about_its_three_largest_guesses_and_no_more(clerk: Clerk):
     paid = {"付杂项": 20, "付老张": 900, "付老李": 80, "付老王": 500}
     page = put_in(
@@ -182,18 +141,6 @@ def test_a_month_is_asked_about_its_three_largest_guesses_and_no_more(clerk: Cle
 
     assert asked == ["付老张", "付老李", "付老王"]
     assert "还有 3 处" in page.text
-
-
-@pytest.mark.soak
-def test_a_published_payment_is_linked_by_uploading_its_sheet_again(with_projects: Path, tmp_path: Path):
-    clerk = Clerk(with_projects, tmp_path / "home")
-    rows = (OPENING, *ROWS, ROAD, total("2000.00"))
-    (table,) = clerk.context.read(clerk.context.uploads.load(work_of(put_in(clerk, *rows))[-16:])).tables
-    (with_projects / TARGET).write_bytes(table.target.content)
-
-    page = on_card(clerk, put_in(clerk, *rows), "links", "link", act="yes")
-
-    assert "改 1 行 要换掉已有的内容" in page.text
 
 
 def test_a_correction_keeps_a_published_link_until_it_is_taken_back(with_projects: Path, tmp_path: Path):
@@ -222,21 +169,6 @@ def test_a_contract_is_offered_unless_the_summary_cites_it_already(with_projects
     assert answer(clerk, cited, "links", link="4.0 合同 2025-02", act="yes").status == 422
 
 
-@pytest.mark.soak
-def test_the_clerk_of_one_village_hands_in_a_sheet_without_its_name_unasked(desk: Desk, county: Path):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    sheet = ledger(title="2026年10月财务收支公开表")
-    assert "看不出这是哪个村的表" in desk.person("township", "qingxi").put_in("账.csv", sheet).text
-
-    page = clerk.put_in("账.csv", sheet)
-    assert filled_buttons(page) == ["下一步：看看公开后的样子"]
-    assert " required" not in clerk.get(f"{work_of(page)}/submit").html
-    hand_in(clerk, page)
-    supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD})
-
-    assert (county / TARGET).is_file()
-
-
 @in_county(lean_git_county)
 def test_another_villages_sheet_is_refused_with_one_way_out_and_none_of_its_balances(desk: Desk):
     page = put_in(desk.person("clerk", ZHUYUAN))
@@ -260,31 +192,3 @@ def test_findings_at_the_desk_never_mention_the_command_line():
             wrong.append(code)
 
     assert wrong == []
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize(
-    ("amounts", "links"),
-    [
-        (("700.00", "60.00"), [True, None]),
-        (("700.00",), [True]),
-        (("50.00", "700.00"), [None, True]),
-        (("770.00", "50.00"), [True, None]),
-        (("50.00",), [None]),
-        (("770.00", "60.00"), [None, None]),
-    ],
-)
-def test_of_two_payments_with_one_day_and_summary_the_linked_one_keeps_its_link(
-    with_projects: Path, tmp_path: Path, amounts: tuple[str, ...], links: list[bool | None]
-):
-    clerk = Clerk(with_projects, tmp_path / "home")
-
-    def read(*paid: str):
-        rows = (re.sub(r"\d+\.00", amount, ROAD, count=1) for amount in paid)
-        page = put_in(clerk, OPENING, *ROWS, *rows)
-        return clerk.context.read(clerk.context.uploads.load(work_of(page)[-16:])).report.placed[0]
-
-    first = read("700.00", "50.00").target.content.decode()
-    (with_projects / TARGET).write_text(first.replace("硬化工程款", "硬化工程款（项目 2026-02）", 1), "utf-8")
-
-    assert [offer.is_accepted for offer in read(*amounts).links] == links

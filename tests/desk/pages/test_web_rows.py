@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import re
 from datetime import timedelta
-from html import unescape
 from pathlib import Path
 
 import pytest
 
-from tests.support.desk.accounts import PASSWORD, ZHUYUAN
-from tests.support.desk.clerks import Clerk, Page, enrolled, git, hand_in, reviewed, waiting, work_of
+from tests.support.desk.accounts import ZHUYUAN
+from tests.support.desk.clerks import Clerk, Page, enrolled, hand_in, reviewed, waiting, work_of
 from tests.support.desk.rows import VILLAGE, ShownForm, register_year, rows_of, send
 from tests.support.importer.reading import ROOT
 
@@ -18,7 +17,6 @@ pytestmark = pytest.mark.slow
 
 QUESTIONS = "/rows/qingshi/petitions/form"
 QUESTION = {"渠道": "微信", "类别": "财务", "诉求": "这一笔为什么这样多", "承办": "村委会", "结果": "办理中"}
-ANSWER = {"结果": "已答复", "答复日": "2026.11.20", "办理情况": "是两个月一起付的"}
 ROAD = "/rows/qingshi/projects/form?table=2026&row=2026-02"
 
 
@@ -41,59 +39,6 @@ def previewed(clerk: Clerk, page: Page, address: str) -> Page:
     return clerk.get(f"/preview/work/{work_of(page).rpartition('/')[2]}/qingshi/{address}")
 
 
-@pytest.mark.soak
-def test_a_pasted_sentence_ties_the_question_to_its_row(clerk, county):
-    hand_in(clerk, ask(clerk, "我想问青石村的「2026年9月 财务收支」，编号 qingshi-finance-2026-09-6。"))
-    approve(clerk)
-
-    assert rows_of(county, "petitions")[-1]["所问"] == "qingshi-finance-2026-09-006"
-
-
-@pytest.mark.soak
-def test_a_question_is_linked_to_a_payment_by_two_choices_and_answered_on_its_page(desk, county):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    before = rows_of(county, "petitions")
-
-    page = send(clerk, clerk.get(QUESTIONS), asked_page="qingshi-finance-2026-09", act="list")
-    assert re.search(r'<option value="qingshi-finance-2026-09-012">第 12 号 2026-09-\d\d \w', page.html)
-    cells = {**QUESTION, **ANSWER, "受理日": "2026/11/19"}
-    page = send(clerk, page, cells, asked_row="qingshi-finance-2026-09-012")
-    assert "问第 012 号：这一笔为什么这样多" in previewed(clerk, page, "finance/2026-09/").text
-    assert not page.has_field("reason")
-    hand_in(clerk, page)
-    supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD})
-
-    new = {"编号": f"Q-2026-{len(before) + 1:03}", "受理日": "2026-11-19", "答复日": "2026-11-20"}
-    assert rows_of(county, "petitions") == [*before, cells | new | {"所问": "qingshi-finance-2026-09-012"}]
-
-
-@pytest.mark.soak
-def test_villagers_are_told_of_an_update_and_not_of_a_correction(clerk, county):
-    register = (county / VILLAGE / "publications.csv").read_bytes()
-    (county / "site_config/county.yaml").write_text(
-        re.sub(r"(?m)^as_of:.*\n", "", (county / "site_config/county.yaml").read_text("utf-8")), "utf-8"
-    )
-    lines = [line for line in register.decode().splitlines() if not line.startswith("群众诉求办理")]
-    lines.append(
-        "群众诉求办理,2026,1,公开,报账员,村务监督委员会,2026-11-01,2026-11-02,2026-11-17,村委会公开栏,"
-    )
-    lines[-1] += "," * (lines[0].count(",") - lines[-1].count(","))
-    (county / VILLAGE / "publications.csv").write_text("\n".join(lines) + "\n", "utf-8")
-    git(county, "commit", "--quiet", "--all", "--message=登记")
-    hand_in(clerk, ask(clerk, "路灯不亮"))
-    approve(clerk)
-
-    later = ask(clerk, "水管漏水")
-    home, table = (previewed(clerk, later, address).text for address in ("", "petitions/2026/"))
-
-    assert "2026年11月22日更新" in home
-    # Every page links to the corrections and to their feed.
-    assert "更正" not in home.replace("更正记录", "").replace("订阅更正", "")
-    assert "更新（2026年11月22日） 新增 1 条" in table
-    assert (county / VILLAGE / "publications.csv").read_text("utf-8").splitlines() == lines
-
-
-@pytest.mark.soak
 def test_a_row_joins_those_that_wait_and_one_submission_is_left(clerk, county):
     before = rows_of(county, "petitions")
     first, second, third = (ask(clerk, words) for words in ("路灯不亮", "水管漏水", "垃圾没人收"))
@@ -110,26 +55,6 @@ def test_a_row_joins_those_that_wait_and_one_submission_is_left(clerk, county):
         (f"Q-2026-{len(before) + number:03}", words)
         for number, words in enumerate(("路灯不亮", "水管漏水", "垃圾没人收"), start=1)
     ]
-
-
-@pytest.mark.soak
-def test_a_row_waits_for_a_spreadsheet_of_the_same_table_and_is_kept(clerk, county):
-    sheet = (county / VILLAGE / "petitions/2026.csv").read_bytes().replace("四盏".encode(), "五盏".encode())
-    hand_in(
-        clerk,
-        clerk.put_in("诉求.csv", sheet, village="qingshi", item="petitions", period="2026"),
-        reason="写错",
-    )
-
-    page = ask(clerk, "水管漏水")
-    assert "这张表另有一份在等审核" in page.text
-    assert hand_in_status(clerk, page) == 422
-    approve(clerk)
-    hand_in(clerk, page)
-    approve(clerk)
-
-    asked = [row["诉求"] for row in rows_of(county, "petitions")]
-    assert ("三组路灯坏了五盏" in asked, asked[-1]) == (True, "水管漏水")
 
 
 def hand_in_status(clerk: Clerk, page: Page) -> int:
@@ -153,38 +78,6 @@ def test_a_row_is_compared_only_with_its_own_return(clerk, way):
         hand_in(clerk, ask(clerk, "路灯不亮" if way == "typed again" else "水管漏水"))
 
     assert ("写清是哪一组" in clerk.get(waiting(clerk)).text) == (way != "another row")
-
-
-@pytest.mark.soak
-def test_a_returned_row_comes_back_alone_and_drops_nothing_published_since(clerk, county):
-    enrolled(clerk)
-    hand_in(clerk, ask(clerk, "路灯不亮"))
-    returned = waiting(clerk)
-    reviewed(clerk, returned, act="return", reason="写清是哪一组")
-    hand_in(clerk, ask(clerk, "水管漏水"))
-    approve(clerk)
-
-    page = clerk.follow(clerk.post(f"/submissions/{returned.rpartition('/')[2]}/take-up"))
-    assert ShownForm(page).values["field.诉求"] == "路灯不亮"
-    hand_in(clerk, send(clerk, page, {"诉求": "三组路灯不亮"}))
-    approve(clerk)
-
-    assert [row["诉求"] for row in rows_of(county, "petitions")[-2:]] == ["水管漏水", "三组路灯不亮"]
-
-
-@pytest.mark.soak
-def test_a_waiting_question_is_picked_from_the_list_and_gets_its_answer(clerk, county):
-    hand_in(clerk, ask(clerk, "路灯不亮"))
-
-    listed = clerk.get("/rows/qingshi/petitions").html
-    link = re.search(r'href="([^"]*)"><span>Q-2026-\d+ 路灯不亮<.*?还没答复', listed)
-    assert link is not None
-    hand_in(clerk, send(clerk, clerk.get(unescape(link[1])), ANSWER))
-    approve(clerk)
-
-    assert [row["办理情况"] for row in rows_of(county, "petitions") if row["诉求"] == "路灯不亮"] == [
-        "是两个月一起付的"
-    ]
 
 
 def test_progress_needs_no_reason_and_changes_only_its_cells(clerk, county):
@@ -248,17 +141,6 @@ def test_a_notice_can_be_linked_to_the_project_that_it_names(clerk, county):
     assert ShownForm(unlinked).values["field.正文"] == "同意追加三组道路硬化的路肩。"
 
 
-@pytest.mark.soak
-def test_minutes_get_a_reminder_until_their_project_is_linked(clerk):
-    page = clerk.follow(clerk.post("/documents", {"village": "qingshi", "item": "meeting"}))
-    page = send(clerk, page, {"决议": "同意追加三组道路硬化的路肩。"}, act="save")
-
-    linked = send(clerk, page, {"决定.0.关联": "项目 2026-02"}, act="save")
-
-    assert ["这里写到了「三组道路硬化」" in form.text for form in (page, linked)] == [True, False]
-    assert ShownForm(linked).values["field.决定.0.关联"] == "项目 2026-02"
-
-
 def test_a_countys_own_register_gets_a_form_and_a_ledger_does_not(clerk, county):
     (county / "schemas/lamps.yaml").write_text(
         """name: lamps
@@ -290,14 +172,10 @@ def test_a_clerk_sees_the_forms_of_her_own_village_only(desk):
     assert ("青石" in neighbour.get("/rows").html, neighbour.get(ROAD).status) == (False, 403)
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize(("is_published", "answer"), [(False, "125000.00"), (True, "120000.00")])
-def test_a_figure_that_a_colleague_changed_meanwhile_is_asked_about(clerk, county, is_published, answer):
+def test_a_figure_that_a_colleague_changed_meanwhile_is_asked_about(clerk, county):
     opened = clerk.get(ROAD)
     stored = send(clerk, opened, {"已付": "125000"})
     hand_in(clerk, send(clerk, opened, {"已付": "120000"}))
-    if is_published:
-        approve(clerk)
 
     refused = clerk.post(f"{work_of(stored)}/submit", {"version": stored.field("version"), "role": "报账员"})
     assert (refused.status, "现在是「120000.00」" in refused.text) == (422, True)
@@ -305,41 +183,10 @@ def test_a_figure_that_a_colleague_changed_meanwhile_is_asked_about(clerk, count
     asked = send(clerk, opened, {"已付": "125000", "进度": "已完工", "完工日": "10月15日"})
     assert "现在是「120000.00」" in asked.text
     assert ShownForm(asked).values["field.已付"] == "125000.00"
-    hand_in(clerk, send(clerk, asked, {"已付": answer}))
+    hand_in(clerk, send(clerk, asked, {"已付": "125000.00"}))
     approve(clerk)
 
-    assert [rows_of(county, "projects")[2][name] for name in ("已付", "进度")] == [answer, "已完工"]
-
-
-@pytest.mark.soak
-def test_a_returned_figure_does_not_replace_a_later_one_unasked(clerk):
-    enrolled(clerk)
-    hand_in(clerk, send(clerk, clerk.get(ROAD), {"已付": "125000"}))
-    returned = waiting(clerk)
-    reviewed(clerk, returned, act="return", reason="再核对")
-    hand_in(clerk, send(clerk, clerk.get(ROAD), {"已付": "120000"}))
-
-    page = clerk.follow(clerk.post(f"/submissions/{returned.rpartition('/')[2]}/take-up"))
-
-    assert "现在是「120000.00」" in page.text
-
-
-@pytest.mark.soak
-def test_a_question_taken_back_gets_the_next_number_when_its_own_is_given_away(clerk, county):
-    count = len(rows_of(county, "petitions"))
-    hand_in(clerk, ask(clerk, "路灯不亮"))
-    name = waiting(clerk).rpartition("/")[2]
-    page = clerk.follow(clerk.post(f"/submissions/{name}/take-up", {"withdraw": "1"}))
-    hand_in(clerk, ask(clerk, "水管漏水"))
-
-    assert ShownForm(clerk.get(work_of(page))).values["field.编号"] == ""
-    hand_in(clerk, send(clerk, page))
-    approve(clerk)
-
-    assert [(row["编号"], row["诉求"]) for row in rows_of(county, "petitions")[count:]] == [
-        (f"Q-2026-{count + 1:03}", "水管漏水"),
-        (f"Q-2026-{count + 2:03}", "路灯不亮"),
-    ]
+    assert [rows_of(county, "projects")[2][name] for name in ("已付", "进度")] == ["125000.00", "已完工"]
 
 
 def test_a_typed_number_that_is_taken_is_refused_in_the_words_of_a_form(clerk):

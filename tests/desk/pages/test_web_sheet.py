@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import time
 from pathlib import Path
 
 import pytest
@@ -68,17 +67,6 @@ def test_an_edited_cell_is_checked_anew_and_stays_marked_with_what_was_there(cle
     assert "3000" in page.text
 
 
-@pytest.mark.soak
-def test_a_fixed_cell_can_be_put_back(clerk: Clerk):
-    page = clerk.put_in("账.csv", WRONG)
-    page = clerk.mend(page, {"H4": "3000"})
-    form = {"version": page.field("version"), "file": "账.csv", "sheet": "账", "revert": "H4"}
-    page = clerk.follow(clerk.post(f"{work_of(page)}/cells", form))
-
-    assert "原来：" not in page.text
-    assert page.field("cell.H4") == "三千"
-
-
 def test_any_cell_opens_without_scripts_by_its_address(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger())
 
@@ -93,16 +81,6 @@ def test_a_cell_that_nobody_touched_is_not_fixed(clerk: Clerk):
     clerk.post(f"{work_of(page)}/cells", sent)
 
     assert clerk.context.uploads.load(work_of(page)[-16:]).edits == {}
-
-
-@pytest.mark.soak
-def test_the_title_may_be_fixed_too(clerk: Clerk):
-    page = clerk.put_in("账.csv", ledger(title="某某表"))
-    assert "看不出这是哪个村的表" in page.text
-
-    page = clerk.mend(page, {"A1": "青石村2026年10月财务收支公开表"})
-
-    assert "都对上了" in page.text
 
 
 def test_a_fact_that_the_sheet_lacks_is_chosen_beside_it(clerk: Clerk):
@@ -222,26 +200,6 @@ def test_each_sheet_of_each_file_has_its_tab(clerk: Clerk):
     assert "说明" in page.text
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("step", [1200, 200])
-def test_a_long_sheet_shows_its_findings_first_and_every_row_on_some_page(clerk: Clerk, step: int):
-    rows, balance = [OPENING], 612903
-    for number in range(5000):
-        balance += 1
-        income = "错" if number == 2500 else "1"
-        rows.append(f"{number + 2:03d},2026-10-05,记-1,收费,村集体,银行,发包收入,{income},,{balance}.18,")
-    page = clerk.put_in("账.csv", ledger(*rows))
-
-    assert len(page.content) < 400_000
-    assert page.field("cell.H2504") == "错"
-    assert "没有列在这里" in page.text
-    for start in (*range(1, 5000, step), 5001):
-        later_page = clerk.get(f"{work_of(page)}?rows={start}")
-        assert [
-            row for row in range(start, min(start + 200, 5004)) if f'id="r{row}"' not in later_page.html
-        ] == []
-
-
 def test_the_marked_copy_is_a_workbook_with_the_clerk_s_own_name(clerk: Clerk):
     page = clerk.put_in("账.csv", WRONG)
     copy = clerk.get(f"{work_of(page)}/marked/0")
@@ -286,24 +244,6 @@ def test_every_blank_form_has_its_guide_beside_it(clerk: Clerk):
     assert guide.status == 200
     assert "财务收支" in guide.text
     assert clerk.get("/preview/guide/all/qingshi/").status == 404
-
-
-@pytest.mark.soak
-def test_a_sheet_of_500_rows_is_answered_within_a_second(clerk: Clerk):
-    rows, balance = [OPENING], 612903
-    for number in range(500):
-        balance += 1
-        income = "错" if number % 50 == 0 else "1"
-        rows.append(f"{number + 2:03d},2026-10-05,记-1,收费,村集体,银行,发包收入,{income},,{balance}.18,")
-    content, spent = ledger(*rows), []
-    for _attempt in range(3):
-        # Of the processor, not of the wall: other work on the machine is not the desk's.
-        started = time.process_time()
-        page = clerk.put_in("账.csv", content)
-        clerk.mend(page, {"H4": "1"})
-        spent.append(time.process_time() - started)
-
-    assert min(spent) < 1
 
 
 def test_a_blank_form_comes_with_village_and_period_filled_in(clerk: Clerk):

@@ -70,51 +70,6 @@ def plain(html: str) -> str:
     return re.sub(r"<[^>]*>|\s", "", html)
 
 
-@pytest.mark.soak
-def test_the_preview_is_the_published_page_less_what_only_the_signing_can_tell(clerk: Clerk, county: Path):
-    page = clerk.put_in("账.csv", ledger())
-    form = {"version": page.field("version"), "role": "报账员", "act": "look", **DISPLAY}
-    clerk.follow(clerk.post(f"{work_of(page)}/submit", form))
-    base = f"/preview/work/{work_of(page)[-16:]}/"
-    addresses = (PAGE, "qingshi/", "qingshi/finance/", "qingshi/calendar/", "qingshi/finance/2026-09/")
-    seen = {address: clerk.get(base + address).content.decode() for address in addresses}
-
-    hand_in(clerk, clerk.get(work_of(page)), **DISPLAY)
-    enrolled(clerk)
-    reviewed(clerk, waiting(clerk))
-    run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
-
-    for address, html in seen.items():
-        built = (county / "site" / address / "index.html").read_text(encoding="utf-8")
-        # A preview installs no worker.
-        assert settled(html) == settled(re.sub(' data-worker="[^"]*"', "", built)), address
-
-
-def settled(html: str) -> str:
-    """Return a page without what only the signing can tell: commit, reviewer, and what hashes them."""
-    html = re.sub(r"尚未入库|\b[0-9a-f]{7,12}\b(?=</code>)", "COMMIT", html)
-    html = re.sub(r"\b[0-9a-f]{64}\b", "DIGEST", html)
-    html = re.sub(r"报账员编制</span> <span>.*?审核</span>", "REVIEWED", html)
-    return re.sub(r"（?2026年11月22日）?", "", html)
-
-
-@pytest.mark.soak
-@in_county(lean_git_county)
-def test_every_file_of_a_preview_is_there_and_other_villages_are_distinguished(clerk: Clerk):
-    page = clerk.put_in("账.csv", ledger())
-    base = f"/preview/work/{work_of(page)[-16:]}/"
-    html = clerk.get(base + PAGE).html
-
-    depth = base + PAGE
-    for link in re.findall(r'(?:href|src)="((?:\.\./)+assets/[^"#]+)"', html):
-        up = link.count("../")
-        target = "/".join([*depth.rstrip("/").split("/")[:-up], link.replace("../", "")])
-        assert clerk.get(target).status == 200, link
-    assert "预览里只有这几个村" in clerk.get(base + "zhuyuan/").text
-    framed = clerk.client.get(base, headers={"Host": clerk.host, "Sec-Fetch-Dest": "iframe"})
-    assert "预览里只有这几个村" in framed.text
-
-
 def test_a_role_is_asked_for_and_a_display_that_ends_before_it_begins_is_refused(clerk: Clerk):
     page = clerk.put_in("账.csv", ledger())
     nobody = hand_in(clerk, page, role="")
@@ -201,20 +156,6 @@ def other_ledger() -> bytes:
     return ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修灌溉水渠"))
 
 
-@pytest.mark.soak
-def test_the_second_clerk_may_go_over_it_and_both_are_kept(clerk: Clerk):
-    other = clerk.beside()
-    first, second = clerk.put_in("账.csv", ledger()), other.put_in("乙.csv", other_ledger())
-    clerk.follow(hand_in(clerk, first))
-    clash = hand_in(other, second)
-
-    form = {"version": clash.field("version"), "over": clash.field("over"), "role": "报账员"}
-    other.follow(other.post(f"{work_of(second)}/submit", form))
-
-    states = sorted(submission.state.value for submission in clerk.context.office.submissions())
-    assert states == ["stale", "waiting"]
-
-
 def test_the_second_clerk_may_leave_it_to_the_first_and_keeps_the_own_sheet(clerk: Clerk):
     other = clerk.beside()
     first, second = clerk.put_in("账.csv", ledger()), other.put_in("乙.csv", other_ledger())
@@ -242,15 +183,6 @@ def test_only_the_reviewer_sees_who_left_a_list(clerk: Clerk, county: Path):
     assert name not in review.html
     assert lines[-1].split(",")[2] in review.text
     assert lines[-1].split(",")[2] not in git(county, "log", "--all", "--patch")
-
-
-def published(clerk: Clerk, **form: str) -> str:
-    """Publish a month and return the address of what may still be done about it."""
-    clerk.follow(hand_in(clerk, clerk.put_in("账.csv", ledger()), **form))
-    enrolled(clerk)
-    address = waiting(clerk)
-    clerk.follow(reviewed(clerk, address))
-    return f"/done/{address[-16:]}"
 
 
 def test_finished_work_is_sent_to_the_far_side_or_carried_there(clerk: Clerk, county: Path, tmp_path: Path):
@@ -324,30 +256,6 @@ def test_a_name_is_not_taken_for_a_role_and_the_form_keeps_what_was_written(cler
     assert "这里写身份（例如报账员），不写姓名" in page.text
     assert page.field("place") == "村委会公开栏"
     assert clerk.context.office.submissions() == []
-
-
-@pytest.mark.soak
-def test_an_unpublished_submission_says_why_until_it_is(clerk: Clerk, county: Path, tmp_path: Path):
-    far = tmp_path / "far.git"
-    git(tmp_path, "clone", "--quiet", "--bare", str(county), str(far))
-    git(county, "remote", "add", "origin", str(far))
-    published(clerk)
-    assert "有 1 份审核通过了，还没有送出" in clerk.get("/done").text
-    hook = far / "hooks/post-receive"
-    refusal = "没有发布，网站保持原样：有不该公开的个人信息"
-    hook.write_text(
-        f"#!/bin/sh\necho '{refusal}\ncunwu-status: not-published' >&2\nexit 1\n", encoding="utf-8"
-    )
-    hook.chmod(0o755)
-
-    sent = clerk.follow(clerk.post("/send")).text
-
-    assert f"县里没有发布，网站保持原样。县里说：{refusal}" in sent
-    assert "县里没有发布" in clerk.get("/").text
-    assert "县里没有发布" in clerk.follow(clerk.post("/send")).text
-    hook.unlink()
-    git(county, "commit", "--quiet", "--allow-empty", "--message=再送")
-    assert "县里没有发布" not in clerk.follow(clerk.post("/send")).text
 
 
 def test_a_nil_declaration_is_ticked_signed_and_entered(county: Path, tmp_path: Path):

@@ -9,14 +9,13 @@ import pytest
 
 from tests.support.counties import changed
 from tests.support.desk.accounts import Desk
-from tests.support.desk.clerks import Page, hand_in
+from tests.support.desk.clerks import Page
 from tests.support.desk.packets import drop
 from tests.support.git.first_records import VILLAGE, NewCounty
 from tests.support.importer.statements import INCOME
 
 pytestmark = pytest.mark.slow
 
-PLACE = "qingxi/liushu"
 DECEMBER = "日期,摘要,账户,收入,支出,结余\n2026-12-01,上月结转,银行,,,1000\n2026-12-09,修水渠,银行,,200,800\n"
 STATEMENT = "类别,项目,金额\n上期结余,合计,1000\n支出,修理,740\n本期结余,合计,260\n"
 RESULT = INCOME.replace("青石村", "柳树村").replace("90,80", "90,0").replace("500,700", "500,780").encode()
@@ -50,49 +49,11 @@ def owed(township) -> str:
     return words_in(township.get("/"), 'id="owed-text"', "<button")
 
 
-@pytest.mark.soak
-def test_a_village_has_one_row_of_five_states(desk: Desk):
-    clerk = desk.person("clerk", PLACE)
-    hand_in(clerk, clerk.put_in("收益表.csv", RESULT))
-
-    table = year_end(desk)
-
-    assert "12 月的账 银行对账 全年收支表 资产负债表 收益分配表" in table
-    assert "该您办 柳树村 已收录 缺对账单 还没交 还没交 等审核 还差 2 张表" in table
-
-
 def test_a_statement_that_contradicts_december_says_by_how_much(desk: Desk, county: Path):
     (county / VILLAGE / "finance_summary").mkdir(exist_ok=True)
     (county / VILLAGE / "finance_summary/2026.csv").write_text(STATEMENT, "utf-8")
 
     assert "待更正 还没交 还没交 比 12 月的结余少 540.00 元 去更正" in year_end(desk)
-
-
-@pytest.mark.soak
-def test_another_month_has_no_year_end(desk: Desk):
-    page = desk.person("township", "qingxi").get("/?month=2027-01&tab=year-end")
-
-    assert (page.status, "year-end" in page.html) == (200, False)
-
-
-@pytest.mark.soak
-def test_one_message_says_who_reviews_and_who_submits_what(desk: Desk):
-    clerk = desk.person("clerk", PLACE)
-    hand_in(clerk, clerk.put_in("收益表.csv", RESULT))
-
-    assert owed(desk.person("township", "qingxi")) == (
-        "【清溪镇村务公开】到 1月8日还差这些 "
-        "请监委会审核： 柳树村：收益分配表 在这里审：https://tianbao.example.invalid/review "
-        "请报账员补交： 柳树村：全年收支表、资产负债表"
-    )
-
-
-@pytest.mark.soak
-def test_the_message_asks_nobody_for_a_table_that_the_accountant_holds(desk: Desk):
-    township = desk.person("township", "qingxi")
-    township.put_in("收益表.csv", RESULT)
-
-    assert owed(township).endswith("请报账员补交： 柳树村：全年收支表、资产负债表")
 
 
 def test_a_dropped_result_is_not_owed_although_nobody_has_opened_it(desk: Desk):

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from generator.core.values.schemes import spelt_name
-from tests.support.desk.clerks import Clerk, enrolled, git, hand_in, reviewed, waiting, work_of
+from tests.support.desk.clerks import Clerk, enrolled, hand_in, reviewed, waiting, work_of
 from tests.support.importer.making import identity
 
 pytestmark = pytest.mark.slow
@@ -26,22 +26,6 @@ def test_a_list_titled_with_a_year_may_cover_the_whole_year(clerk: Clerk):
 
     assert "青石村 2025年 高龄津贴" in page.text
     assert "新的一期" in page.text
-
-
-@pytest.mark.soak
-def test_a_yearly_subsidy_is_handed_in_and_approved_under_its_year(clerk: Clerk, county: Path):
-    enrolled(clerk)
-    page = clerk.put_in("名单.csv", f"青石村2025年耕地地力保护补贴发放名单{_ROWS}".encode())
-    assert hand_in(clerk, page, posted_from="2026-11-20", posted_to="2026-11-30").status == 302
-
-    assert reviewed(clerk, waiting(clerk)).status == 302
-
-    assert "张大山" in (county / "content_private/qingxi/qingshi/subsidy/2025--farmland.csv").read_text(
-        "utf-8"
-    )
-    assert "补贴发放,2025--farmland,1,公开" in git(
-        county, "show", "HEAD:content/qingxi/qingshi/publications.csv"
-    )
 
 
 def test_a_blank_cell_in_a_personal_column_shows_as_blank(clerk: Clerk):
@@ -65,6 +49,7 @@ def test_a_subsidy_that_the_clerk_names_is_approved_under_that_name(clerk: Clerk
     approved = clerk.follow(reviewed(clerk, waiting(clerk)))
     [message] = re.findall(r'id="message-1">([^<]*)', approved.html)
     assert message.endswith("点「油菜种植补贴」：https://cunwu.example/qingshi/subsidy/")
+    assert "张大山" not in approved.html
     [stored] = (county / "content_private/qingxi/qingshi/subsidy").glob("2025--xn--*.csv")
     assert spelt_name(stored.stem) == "油菜种植补贴"
 

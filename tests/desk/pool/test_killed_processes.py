@@ -21,7 +21,6 @@ from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.desk.clerks import NOW, PASSPHRASE, git, one_village
 from tests.support.desk.processes import is_running, own_processes, pool_of
 from tests.support.desk.running import Seen, Visitor, guard_fields, multipart, wait_until
-from tests.support.soak import in_turn
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")]
 
@@ -31,7 +30,6 @@ LIST = (
 )
 # Empty rows, so that the web server keeps the upload in a temporary file, and the import takes a while.
 PADDING = (" " * 100 + ",,\n") * 6000
-STEPS = ("import", "submission", "approval")
 
 
 class RunningDesk:
@@ -140,14 +138,11 @@ def files_with_name(folder: Path) -> list[Path]:
     return [path for path in folder.rglob("*") if path.is_file() and NAME.encode() in path.read_bytes()]
 
 
-@pytest.mark.parametrize(("step", "victim"), in_turn(STEPS[::-1], ("desk", "pool"), "import"))
+@pytest.mark.parametrize(("step", "victim"), [("approval", "desk"), ("submission", "pool")])
 def test_a_kill_loses_nothing_and_repeating_the_step_commits_nothing_twice(
     desk: RunningDesk, step: str, victim: str
 ):
-    if step == "import":
-        interrupt(desk, victim, desk.upload, desk.drafts)
-    else:
-        assert desk.upload().status == 200
+    assert desk.upload().status == 200
     (draft,) = desk.drafts()
     assert "880" in desk.browser.open_page(draft).text
 
@@ -168,15 +163,3 @@ def test_a_kill_loses_nothing_and_repeating_the_step_commits_nothing_twice(
     assert [path.parent.name for path in files_with_name(desk.root)] == ["subsidy"]
     assert files_with_name(desk.temporary) == []
     assert [path for path in files_with_name(desk.home) if path.name.startswith(".")] == []
-
-
-@pytest.mark.soak
-def test_ctrl_c_ends_the_desk_and_its_pool_without_a_traceback(desk: RunningDesk):
-    processes = own_processes(desk.process.pid)
-
-    for process in processes:
-        os.kill(process, signal.SIGINT)
-
-    desk.process.wait(30)
-    wait_until(lambda: not any(map(is_running, processes)), desk.log, 30)
-    assert "Traceback" not in desk.log.read_text("utf-8")

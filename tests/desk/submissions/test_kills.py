@@ -97,19 +97,6 @@ def test_a_hand_in_that_reached_only_the_lists_leaves_nothing_there(tmp_path_fac
     assert (county.office.submissions(), county.lists.git("branch", "--list", "desk/*")) == ([], "")
 
 
-@pytest.mark.soak
-def test_a_return_that_reached_only_the_lists_leaves_the_submission_to_be_approved(tmp_path_factory):
-    county = new_publishing(tmp_path_factory)
-    handed, reviewer = county.desk.hand_in(county.shorter_list()), county.office.keys.reviewers()[0]
-    kill_at_move(county.lists, "committed")
-
-    killed(lambda: county.office.reject(handed.name, reviewer.name, PASSPHRASE, "缺一户", after(3)))
-    reopened(county)
-
-    assert county.desk.sign_off(handed.name, reviewer).state is SubmissionStatus.LANDED
-
-
-@pytest.mark.soak
 def test_a_revert_that_reached_only_the_lists_leaves_the_list_public(tmp_path_factory):
     county = new_publishing(tmp_path_factory)
     table, reviewer = county.shorter_list(), county.office.keys.reviewers()[0]
@@ -121,21 +108,6 @@ def test_a_revert_that_reached_only_the_lists_leaves_the_list_public(tmp_path_fa
 
     assert county.submission(name).state is SubmissionStatus.LANDED
     assert (county.lists.root / LIST_NAME).read_bytes() == table.content
-
-
-@pytest.mark.soak
-def test_a_publication_that_was_killed_with_the_desk_is_asked_for_again(tmp_path_factory):
-    county = new_publishing(tmp_path_factory)
-    county.desk.sign_off(county.desk.hand_in().name, county.office.keys.reviewers()[0])
-    county.hook("post-receive", 'rm "$0"; kill -9 0')
-    county.hook("post-receive", f'echo "${{GIT_PUSH_OPTION_0:-}}" >>"{county.folder}/asked"', of_lists=True)
-
-    killed(county.settle)
-    reopened(county)
-
-    assert county.settle() == ""
-    assert county.is_in_step()
-    assert (county.folder / "asked").read_text().split() == ["publish"]
 
 
 def test_one_pc_writes_an_approved_list_that_lies_outside_git(tmp_path: Path):

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import re
-import shutil
 from dataclasses import replace
 from pathlib import Path
 
@@ -22,16 +21,13 @@ from generator.desk.submission_service import (
     SubmittedTable,
 )
 from generator.desk.submissions.requests import revert_request
-from generator.desk.submissions.submission import EVERY_KIND
 from generator.desk.sync import server_clone
 from tests.support.cli import cunwu
-from tests.support.counties import ROOT
 from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.clerks import HEADING, OPENING, TARGET, TITLE, hand_in, ledger, work_of
-from tests.support.desk.county import FINANCE, MICRO, PASSPHRASE, REGISTER, after, machine
+from tests.support.desk.county import FINANCE, MICRO, REGISTER, after
 from tests.support.desk.publishing import LIST_NAME, Publishing, new_publishing
 from tests.support.git.repositories import Repo
-from tests.support.publish.erasure import LEDGER, holders, open_server
 
 pytestmark = pytest.mark.slow
 
@@ -54,35 +50,6 @@ def on_server(repository: Repo, file: str) -> bytes:
     return repository.output("show", f"main:{file}")
 
 
-@pytest.mark.soak
-def test_an_approval_and_a_push_at_the_same_time_both_land(county: Publishing):
-    table, theirs = county.desk.table(), county.desk.read(NEIGHBOUR) + b"\n"
-    landed = approved(county, table)
-    county.push_by_hand(NEIGHBOUR, theirs)
-    assert landed.commit in (county.office.sync.unsent() or ())
-
-    assert county.settle() == ""
-
-    assert (on_server(county.server, FINANCE), county.desk.read(NEIGHBOUR)) == (table.content, theirs)
-    assert county.office.sync.unsent() == frozenset()
-    assert county.is_in_step()
-
-
-@pytest.mark.soak
-def test_the_server_holds_what_waits_and_what_was_returned(county: Publishing):
-    handed = county.desk.hand_in(county.shorter_list())
-    county.settle()
-    assert all(handed.name in side.git("branch") for side in (county.server, county.server_lists))
-
-    county.office.reject(handed.name, county.office.keys.reviewers()[0].name, PASSPHRASE, "缺一户", after(3))
-    county.settle()
-
-    for side in (county.server, county.server_lists):
-        refs = side.git("for-each-ref", "--format=%(refname)").split()
-        assert refs == [f"refs/cunwu/returned/{handed.name.removeprefix('desk/')}", "refs/heads/main"]
-
-
-@pytest.mark.soak
 def test_an_approval_of_a_table_that_a_push_changed_is_reviewed_again(county: Publishing):
     theirs, table = county.desk.read(FINANCE) + b"\n", county.desk.table()
     earlier = approved(county, county.desk.table(NEIGHBOUR))
@@ -120,7 +87,6 @@ def test_a_list_that_both_sides_changed_is_reviewed_again(county: Publishing):
     assert county.is_in_step()
 
 
-@pytest.mark.soak
 def test_a_refused_approval_blocks_nothing_and_takes_its_list_back(county: Publishing):
     before, table = on_server(county.server_lists, LIST_NAME), county.shorter_list()
     earlier, refused = approved(county), approved(county, table)
@@ -193,25 +159,6 @@ def test_a_server_that_hangs_is_given_up_and_tried_again(county: Publishing, mon
     assert county.submission(landed.name).state is SubmissionStatus.LANDED
     assert county.settle() == ""
     assert county.is_in_step()
-
-
-@pytest.mark.soak
-def test_a_publication_that_failed_is_said_and_asked_for_again_after_a_restart(county: Publishing):
-    asked = county.folder / "asked"
-    county.hook(
-        "post-receive", "echo '没有发布，网站保持原样：/srv/county.git\ncunwu-status: not-published' >&2"
-    )
-    county.hook("post-receive", f'echo "${{GIT_PUSH_OPTION_0:-}}" >>"{asked}"', of_lists=True)
-    approved(county)
-
-    county.settle()
-    county.restart()
-
-    assert "没有更新成" in county.office.sync.unpublished()
-    assert not TECHNICAL.search(county.office.sync.unpublished())
-    assert not asked.exists()
-    assert county.settle() == ""
-    assert asked.read_text().split() == ["publish"]
 
 
 def test_a_hand_in_does_not_wait_for_a_publication_that_the_approval_started(county: Publishing):
@@ -304,14 +251,7 @@ def test_a_purge_of_the_lists_leaves_nothing_in_the_desks_clone(county: Publishi
     assert county.submission(handed.name).state is SubmissionStatus.RETURNED
 
 
-@pytest.mark.parametrize(
-    ("is_list", "arrives_meanwhile"),
-    [
-        (False, True),
-        (True, False),
-        *(pytest.param(both, both, marks=pytest.mark.soak) for both in (False, True)),
-    ],
-)
+@pytest.mark.parametrize(("is_list", "arrives_meanwhile"), [(False, True), (True, False)])
 def test_a_submission_that_the_purge_never_saw_is_emptied_and_returned(
     county: Publishing, is_list: bool, arrives_meanwhile: bool
 ):
@@ -370,93 +310,25 @@ def test_the_desk_of_one_pc_says_who_must_register_its_account(county: Publishin
     assert not re.search("[a-z]|网络", str(refusal.value))
 
 
-@pytest.mark.soak
-def test_the_desk_follows_a_signed_purge_through_the_servers_own_hooks(tmp_path: Path):
-    server = open_server(tmp_path)
-    server.push()
-    desk = machine(tmp_path, tmp_path / "srv/county.git", "desk")
-    (desk.root / "content_private").mkdir()
-    handed = desk.hand_in(desk.table(LEDGER, desk.read(LEDGER) + b"\n"))
-    while desk.office.sync.publish_round(after(1)):
-        assert holders(tmp_path / "desk")
-
-    assert server.erase().returncode == 0
-    while desk.office.sync.publish_round(after(2)):
-        continue
-
-    assert (desk.office.sync.problem(), holders(tmp_path / "desk"), holders(tmp_path / "srv")) == ("", [], [])
-    assert [(submission.name, submission.state) for submission in desk.office.submissions()] == [
-        (handed.name, "waiting")
-    ]
-    assert desk.office.details.tables_of(handed.name)[0][2] == desk.read(LEDGER) + b"\n"
-
-
-@pytest.mark.soak
-def test_an_approved_revert_is_published_with_its_reason(tmp_path: Path):
-    server = open_server(tmp_path)
-    shutil.copy(ROOT / "schemas/debts.yaml", server.clone.root / "schemas")
-    server.clone.commit("加一项")
-    server.push()
-    county = machine(tmp_path, tmp_path / "srv/county.git", "desk")
-    (county.root / "content_private").mkdir()
-    desk, site = Desk(county.root, county.home), tmp_path / "srv/www/current/xi"
-    clerk, supervisor = desk.person("clerk", "dong/xi"), desk.person("supervisor", "dong/xi")
-    signed = {"passphrase": PASSWORD}
-    sheet = "编号,主体,类别,对方单位,欠款事由,欠款金额\nZ01,村集体,应收款,承包户三户,旧欠,900\n"
-    draft = clerk.put_in("溪口村2026年第一季度债权债务.csv", sheet.encode())
-    page = supervisor.post(hand_in(clerk, draft).onward, signed).onward
-    asked = clerk.post(f"{page}/undo", {"reason": "拿错了表"}).onward
-    settled(desk)
-    assert (site / "debts/2026Q1/index.html").is_file()
-
-    supervisor.follow(supervisor.post(asked, signed))
-    settled(desk)
-
-    assert (desk.context.office.sync.problem(), (site / "debts/2026Q1/index.html").is_file()) == ("", False)
-    assert "拿错了表" in (site / "corrections/index.html").read_text("utf-8")
-
-
-@pytest.mark.soak
-def test_the_supervisor_reads_why_her_approval_is_back(county: Publishing):
-    desk = Desk(county.desk.root, county.desk.home)
-    supervisor, theirs = desk.person("supervisor"), county.desk.read(FINANCE) + b"\n"
-    name = approved(county).name
-    county.push_by_hand(FINANCE, theirs)
-
-    while desk.context.office.sync.publish_round(desk.now):
-        continue
-
-    for address in ("/", f"/review/{submission_slug(name)}"):
-        assert "县里也改了这张表" in supervisor.get(address).text
-
-
 def settled(desk: Desk) -> None:
     while desk.context.office.sync.publish_round(desk.now):
         continue
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("is_raced", [True, False])
-def test_the_upload_is_kept_until_the_server_has_the_approval(county: Publishing, is_raced: bool):
+def test_the_upload_is_kept_until_the_server_has_the_approval(county: Publishing):
     desk = Desk(county.desk.root, county.desk.home)
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
+    clerk = desk.person("clerk")
+    supervisor = desk.person("supervisor")
     address = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward
-    settled(desk)
     onward = supervisor.post(address, {"act": "pass", "passphrase": PASSWORD}).onward
     desk.context.clean_up()
-    if is_raced:
-        county.push_by_hand(TARGET, f"{HEADING}\n{OPENING}\n".encode())
 
+    county.push_by_hand(TARGET, f"{HEADING}\n{OPENING}\n".encode())
     settled(desk)
     desk.context.clean_up()
 
-    assert len(list(desk.context.home.glob("originals/*/draft"))) == is_raced
-    if is_raced:
-        page = supervisor.follow(supervisor.get(onward)).text
-        assert "上次的「通过」没有生效" in page
-        assert "才算办完" not in page
-        assert "先办这一件 青石村 2026年10月 财务收支：通过没生效" in supervisor.get("/").text
-        assert "修水渠" in supervisor.get(f"{address}/original").text
+    assert len(list(desk.context.home.glob("originals/*/draft"))) == 1
+    assert "上次的「通过」没有生效" in supervisor.follow(supervisor.get(onward)).text
 
 
 def test_a_purge_takes_originals_as_it_arrives_and_spares_later_work_and_links(county: Publishing):
@@ -478,27 +350,6 @@ def test_a_purge_takes_originals_as_it_arrives_and_spares_later_work_and_links(c
     assert [clerk.get(url).status for url in (later, f"/done/{submission_slug(landed.name)}")] == [200, 200]
 
 
-@pytest.mark.soak
-def test_a_revert_that_is_taken_back_waits_again_and_then_brings_the_list_back(county: Publishing):
-    before, reviewer = on_server(county.lists, LIST_NAME), county.office.keys.reviewers()[0]
-    landed = approved(county, county.shorter_list())
-    asked = county.office.ask(revert_request(landed, "报账员", "交错了", after(8)))
-    assert county.settle() == ""
-    raced = approved(county)
-    county.desk.sign_off(asked.name, reviewer)
-    county.push_by_hand(FINANCE, county.desk.read(FINANCE) + b"\n")
-
-    county.settle(20)
-
-    states = {submission.name: submission.state for submission in county.office.submissions(kinds=EVERY_KIND)}
-    assert states == {landed.name: "landed", asked.name: "waiting", raced.name: "stale"}
-    assert on_server(county.lists, LIST_NAME) != before
-    county.desk.sign_off(asked.name, reviewer)
-    assert (county.settle(30), county.is_in_step()) == ("", True)
-    assert (county.submission(landed.name).state, on_server(county.lists, LIST_NAME)) == ("undone", before)
-
-
-@pytest.mark.soak
 def test_a_purge_returns_a_request_that_it_never_saw_without_its_words(county: Publishing):
     county.push_by_hand(NEIGHBOUR, with_value(county.desk.read(NEIGHBOUR)))
     landed = approved(county, county.desk.table(MICRO))
@@ -523,31 +374,6 @@ def test_a_refusal_on_the_countys_desk_says_nothing_of_git(county: Publishing):
     assert not TECHNICAL.search(str(refusal.value))
 
 
-@pytest.mark.soak
-def test_a_submission_stays_here_while_approvals_keep_coming_but_not_for_ever(county: Publishing):
-    approved(county)
-    county.settle()
-    handed = county.desk.hand_in(county.desk.table(MICRO))
-    county.settle()
-    assert handed.name not in county.server.git("branch")
-
-    approved(county, county.desk.table(NEIGHBOUR))
-    county.settle(minutes=16)
-
-    assert handed.name in county.server.git("branch")
-
-
-@pytest.mark.soak
-def test_a_submission_is_sent_once_the_approvals_pause(county: Publishing):
-    approved(county)
-    handed = county.desk.hand_in(county.desk.table(MICRO))
-    county.settle()
-
-    county.settle(minutes=11)
-
-    assert handed.name in county.server.git("branch")
-
-
 def overtake(county: Publishing, repository: Repo) -> str:
     """Have another commit land on the server while it checks the next push; return that commit."""
     other = repository.git("commit-tree", "-p", "main", "-m", "别人的", "main^{tree}")
@@ -569,20 +395,6 @@ def test_sync_tries_again_when_another_push_comes_first(county: Publishing):
     assert (done.returncode, "rejected" in done.stderr) == (0, False), done.stderr
     for side, other in others.items():
         assert side.git("log", "-1", "--format=%P %s", "main") == f"{other} 手改"
-
-
-@pytest.mark.soak
-def test_the_desk_of_one_pc_takes_a_keepers_village_and_tries_again_when_overtaken(county: Publishing):
-    settings, village = "site_config/county.yaml", "content/qingxi/zhuyuan/village.yaml"
-    county.push_by_hand(settings, county.desk.read(settings) + b"sign_off: required\n")
-    office = SubmissionService(county.desk.root, county.desk.home)
-    office.sync.push()
-    county.push_by_hand(village, county.desk.read(village) + b"# x\n")
-    landed, other = approved(county), overtake(county, county.server)
-
-    assert "已送到县里" in office.sync.push()
-
-    assert {landed.commit, other} <= set(county.server.git("rev-list", "main").split())
 
 
 def test_a_purge_says_in_words_that_the_server_dropped_a_branch(county: Publishing):

@@ -73,15 +73,6 @@ def one_village(folder: Path) -> Path:
     return copy_of(_with_one_village, folder)
 
 
-def whole_year(folder: Path) -> Path:
-    """Return ``lean_git_county`` with the ledgers and lists from before August too."""
-    return copy_of(_with_whole_year, folder)
-
-
-def _with_whole_year(root: Path) -> None:
-    _commit(lean_sample(root, *_ITEMS, villages=("qingxi", "baiyun/shiqiao")))
-
-
 def _with_one_village(root: Path) -> None:
     _commit(since_august(lean_sample(root, "finance", "subsidy", "notice")))
 

@@ -14,12 +14,9 @@ import urllib.request
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
-from datetime import UTC, datetime
 from http import HTTPStatus
 from pathlib import Path
 from typing import Any
-
-from tests.support.desk.authenticator import code_at
 
 _WAIT = 180
 _BOUNDARY = "form-boundary"
@@ -144,10 +141,3 @@ def printed_commands(output: str) -> list[list[str]]:
     return [
         shlex.split(line) for line in re.findall("^(?:运行填报台：|  cd / && )(.*)", output, re.MULTILINE)
     ]
-
-
-def accept_invitation(visitor: Visitor, output: str, password: str) -> Seen:
-    """Open the administrator's invitation in ``said``, and set a password and the second factor."""
-    (path,) = re.findall(r"/invitation/[\w-]+", output)
-    secret = re.findall("(?:[A-Z2-7]{4} ){7}[A-Z2-7]{4}", visitor.get(path).text)[0].replace(" ", "")
-    return visitor.post(path, password=password, again=password, code=code_at(secret, datetime.now(UTC)))

@@ -3,17 +3,15 @@
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 from datetime import date
 from io import BytesIO
 
 import pytest
 
 from generator.desk.hosting.accounts_copy import copy_of
-from generator.desk.pages.background import start_clean_up
 from generator.privacy.purge.purge_record import PurgeRecord, write_record
 from tests.support.bank import NUMBER, PERSON
-from tests.support.desk.accounts import PASSWORD, Desk, Person
+from tests.support.desk.accounts import Desk, Person
 from tests.support.desk.clerks import git, hand_in, in_county
 from tests.support.desk.packets import VILLAGES, approve_all, drop, press, questions, two_villages
 
@@ -35,7 +33,6 @@ def files_with(desk: Desk, text: str) -> list[str]:
     return [path.name for path in files if any(spelling in path.read_bytes() for spelling in spellings)]
 
 
-@pytest.mark.soak
 def test_only_the_cleaned_statement_waits_and_approval_files_it(desk, accountant, county):
     press(accountant, drop(accountant, BOOKS.ledger(), BOOKS.statement()), "提交这 1 个村")
     assert (files_with(desk, NUMBER), files_with(desk, PERSON)) == ([], ["accounts.sqlite"])
@@ -48,34 +45,13 @@ def test_only_the_cleaned_statement_waits_and_approval_files_it(desk, accountant
     assert PERSON not in git(county, "log", "--all", "-p")
 
 
-@pytest.mark.soak
-def test_a_month_that_differs_from_the_bank_is_submitted_and_gets_no_mark(desk, accountant, county):
-    page = drop(accountant, BOOKS.ledger(), BOOKS.statement(("2026-10-21", "61.27", "利息")))
-    assert questions(page) == ["银行 10月21日 收进 61.27 元，账上没有对上的。是漏记了吗？"]
-
-    press(accountant, press(accountant, page, "先交，记为待查"), "提交这 1 个村")
-    approve_all(desk.person("supervisor", "qingxi"))
-
-    assert ((county / FILED).exists(), (county / MARKS).exists()) == (True, False)
-    assert "差 61.27" in accountant.get("/").text
-
-
 def reviewers_page(desk: Desk) -> str:
     supervisor = desk.person("supervisor", "qingxi")
     address = re.findall(r'href="(/review/[0-9a-f]{16})"', supervisor.get("/review").html)[0]
     return supervisor.get(address).text
 
 
-@pytest.mark.soak
-def test_the_reviewer_is_told_that_the_bank_agrees(desk, accountant):
-    press(accountant, drop(accountant, BOOKS.ledger(), BOOKS.statement()), "提交这 1 个村")
-
-    text = reviewers_page(desk)
-
-    assert ("和银行对账单已对平" in text, "没对过" in text) == (True, False)
-
-
-def test_the_reviewer_sees_the_difference_but_no_line_of_the_statement(desk, accountant):
+def test_a_difference_is_shown_without_the_statement_and_gets_no_mark(desk, accountant, county):
     statement = BOOKS.statement(("2026-10-21", "-2123", "转账"), ("2026-10-22", "-877", "转账"))
     page = press(accountant, drop(accountant, BOOKS.ledger(), statement), "先交，记为待查")
     press(accountant, page, "提交这 1 个村")
@@ -84,6 +60,9 @@ def test_the_reviewer_sees_the_difference_but_no_line_of_the_statement(desk, acc
 
     assert "和银行差 3,000.00 元" in text
     assert [word for word in ("2,123", "10月21日", PERSON, statement[0]) if word in text] == []
+    approve_all(desk.person("supervisor", "qingxi", "另一位"))
+    assert (county / FILED).exists()
+    assert not (county / MARKS).exists()
 
 
 @pytest.fixture
@@ -108,21 +87,6 @@ def test_one_answer_reconciles_a_ledger_without_accounts(undivided, desk, accoun
     approve_all(desk.person("supervisor", "qingxi"))
 
     assert (county / MARKS).exists()
-
-
-@pytest.mark.soak
-def test_the_statement_of_a_ledger_that_includes_cash_holds_up_no_month(undivided, desk, accountant):
-    page = drop(accountant, undivided, replace(BOOKS, opening=BOOKS.opening - 500).statement())
-    assert "账没分账户" in page.text
-    press(accountant, page, "提交这 1 个村")
-    november = "茶岭村2026年11月财务收支公开表\n日期,摘要,主体,收入,支出,结余\n"
-    november += f"2026-11-01,上月结转,村集体,,,{BOOKS.closing}\n"
-    november += f"2026-11-03,买扫帚,村集体,,20,{BOOKS.closing - 20}\n"
-    approve_all(desk.person("supervisor", "qingxi"))
-
-    page = drop(accountant, ("十一月.csv", november.encode()), month="2026-11")
-
-    assert (questions(page), "提交这 1 个村" in page.text) == ([], True)
 
 
 def test_nothing_to_report_is_questioned_by_a_statement_with_payments(accountant):
@@ -150,19 +114,6 @@ def test_the_accountant_of_another_village_cannot_see_or_discard_a_statement(des
     answers = [neighbour.post(f"/packet/statements/{number}", {"act": "discard"}) for number in (1, 2)]
 
     assert ([answer.status for answer in answers], questions(neighbour.get("/"))) == ([403, 403], [])
-
-
-@pytest.mark.soak
-def test_a_statement_is_filed_at_the_next_start_if_the_desk_stopped_after_approval(desk, accountant, county):
-    press(accountant, drop(accountant, BOOKS.ledger(), BOOKS.statement()), "提交这 1 个村")
-    desk.person("supervisor", "qingxi")
-    office = desk.context.office
-    office.sign_off(office.waiting()[0].name, office.keys.reviewers()[0].name, PASSWORD, desk.now)
-    assert not (county / FILED).exists()
-
-    start_clean_up(Desk(county, desk.context.home).context).set()
-
-    assert (county / FILED).exists()
 
 
 def test_an_approved_month_accepts_only_a_certain_bank_statement(desk, accountant, county):

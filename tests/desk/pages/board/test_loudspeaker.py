@@ -27,7 +27,6 @@ def test_figures_are_written_as_they_are_said(written: str, expected: str):
     assert spoken_figures(written) == expected
 
 
-@pytest.mark.soak
 def test_the_loudspeaker_and_the_picture_get_the_month_without_the_payee_s_name(desk: Desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     hand_in(

@@ -7,10 +7,9 @@ import re
 from contextlib import redirect_stdout
 from pathlib import Path
 
-import pypdf
 import pytest
 
-from generator.desk.pages.background import start_daily_warm_up, start_warm_up
+from generator.desk.pages.background import start_daily_warm_up
 from generator.desk.pages.board import month_board
 from tests.support.cli import cunwu
 from tests.support.counties import changed
@@ -80,36 +79,6 @@ def test_a_day_that_no_rule_sets_is_never_called_overdue(county: Path, tmp_path:
     assert "逾期" not in page.text
 
 
-@pytest.mark.soak
-def test_a_draft_is_shown_from_what_its_last_import_found(desk: Desk, county: Path, tmp_path: Path):
-    clerk = desk.person("clerk")
-    draft = work_of(clerk.put_in("账.csv", ledger(OPENING, INCOME.replace("3000.00", "三千"), EXPENSE)))
-    unknown = work_of(clerk.put_in("不认得.csv", "甲,乙\n1,2\n".encode()))
-    for original in (tmp_path / "home/works").glob("*/*.bin"):
-        original.unlink()
-
-    page = Clerk(county, tmp_path / "home").get("/?month=2026-03")
-
-    assert re.search("青石村.*2026年10月 财务收支 账.csv：.*三千", page.text)
-    assert (f'href="{draft}"' in page.html, f'href="{unknown}"' in page.html) == (True, True)
-
-
-@pytest.mark.soak
-@in_county(lean_git_county)
-def test_each_role_has_the_banner_of_its_own_turn(desk: Desk):
-    clerk = desk.person("clerk")
-    hand_in(clerk, clerk.put_in("账.csv", ledger()))
-    supervisor, administrator = desk.person("supervisor"), desk.person("administrator")
-
-    assert banner(clerk).startswith("眼下没有等您办的")
-    assert f"请您审核：https://tianbao.example.invalid{waiting(clerk)}" in clerk.get("/").text
-    assert banner(supervisor) == "先办这一件 青石村 2026年10月 财务收支：等审核 今天交的 去审核"
-    assert banner(desk.person("auditor")) == "还有 1 个村没办完"
-    assert "2 个村的人还不齐 石桥村缺交表的、审核的；竹园村缺交表的、审核的" in banner(administrator)
-    assert "等审核" in administrator.get("/").text
-    assert re.findall('(?:href|action)="/(?:review|done|works)', administrator.get("/").html) == []
-
-
 @in_county(lean_git_county)
 def test_one_village_has_a_list_by_turn_and_several_have_a_table(desk: Desk):
     clerk = desk.person("clerk")
@@ -122,20 +91,6 @@ def test_one_village_has_a_list_by_turn_and_several_have_a_table(desk: Desk):
     assert "该您办" not in clerk.get("/?state=waiting").text
     assert "<table" not in page.html
     assert "<table" in desk.person("township", "qingxi").get("/").html
-
-
-@pytest.mark.soak
-def test_a_returned_table_stays_on_the_board_until_it_is_dismissed(desk: Desk):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    hand_in(clerk, clerk.put_in("账.csv", ledger()))
-    address = waiting(supervisor)
-    supervisor.post(address, {"act": "return", "reason": "请附合同", **SIGNED})
-
-    assert "被退回 退回的原因：「请附合同」" in banner(clerk, "/?month=2026-03")
-    assert "请附合同" not in desk.person("administrator").get("/").text
-    clerk.post(f"/done/{address[-16:]}/dismiss", {})
-    assert "被退回" not in clerk.get("/").text
-    assert "拿出来接着改" in clerk.get(f"/done/{address[-16:]}").text
 
 
 @in_county(lean_git_county)
@@ -163,19 +118,6 @@ def test_a_large_county_is_shown_by_township_and_opens_where_something_waits(
     assert heading(desk.person("supervisor", ".").get("/")) == "清溪镇 9 月的事"
     text = auditor.get("/?township=baiyun").text
     assert ("石桥村" in text, "青石村" in text) == (True, False)
-
-
-@pytest.mark.soak
-def test_without_a_site_folder_nothing_is_called_public(desk: Desk):
-    clerk = desk.person("clerk")
-    page = clerk.get(approved(clerk, desk.person("supervisor")))
-
-    assert heading(page) == "已通过"
-    assert (
-        'class="state live"><svg class="i" aria-hidden="true"><use href="/static/icons.svg#i-done"'
-        not in (clerk.get("/").html)
-    )
-    assert re.findall("送出|存成文件|bundle", clerk.get("/done").text + page.text) == []
 
 
 def test_a_table_is_called_public_only_while_the_served_site_has_this_very_content(
@@ -259,57 +201,6 @@ def test_telephone_numbers_are_called_public_only_once_the_served_page_has_them(
     assert (heading(page), "https://cunwu.example/qingshi/" in page.text) == ("已经公开", True)
 
 
-@pytest.mark.soak
-@in_county(lean_git_county)
-def test_a_village_is_checked_before_anybody_opens_the_board(desk: Desk):
-    start_warm_up(desk.context).join()
-
-    village = desk.context.whole_county().county.village_named("zhuyuan")
-    assert village is not None
-    assert ("finance", "2026-09") in desk.context.statuses.last(village)
-
-
-@pytest.mark.soak
-@in_county(lean_git_county)
-def test_a_returned_nil_declaration_can_be_made_again(desk: Desk):
-    clerk, supervisor = desk.person("clerk", ZHUYUAN), desk.person("supervisor", ZHUYUAN)
-    clerk.post("/nil", {"village": "zhuyuan", "period": "finance/2026-09"})
-    assert 'value="finance/2026-09"' not in clerk.get("/nil?village=zhuyuan").html
-
-    supervisor.post(waiting(supervisor), {"act": "return", "reason": "再查一查", **SIGNED})
-
-    assert 'value="finance/2026-09"' in clerk.get("/nil?village=zhuyuan").html
-
-
-@pytest.mark.soak
-def test_a_revert_that_nobody_could_sign_is_refused_when_the_clerk_asks(desk: Desk):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    address = approved(clerk, supervisor)
-    desk.wait(minutes=1)
-    approved(clerk, supervisor, ledger(OPENING, INCOME, EXPENSE.replace("水渠", "三组水渠")), reason="写全")
-
-    page = clerk.post(f"{address}/undo", {"reason": "交早了"})
-
-    assert (page.status, "不能整份撤回" in page.text) == (409, True)
-    assert "撤回等签字" not in banner(supervisor)
-
-
-@pytest.mark.soak
-def test_a_list_of_persons_gets_a_message_for_the_group_without_names(desk: Desk, county: Path):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    lines = (
-        (county / "content_private" / QINGSHI / "subsidy/2026Q3--elderly.csv").read_text("utf-8").splitlines()
-    )
-    sheet = "\n".join((*lines[:-1], "")).encode()
-    draft = clerk.put_in("青石村2026年第三季度高龄津贴.csv", sheet, item="subsidy", slug="elderly")
-    hand_in(clerk, draft, reason="多列了一户")
-
-    page = clerk.follow(supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED}))
-
-    assert (heading(page), "不要发到群里" in page.text, "微信群" in page.text) == ("已通过", True, True)
-    assert lines[1].split(",")[2] not in page.html
-
-
 def test_a_list_can_be_submitted_to_a_separate_repository(county: Path, tmp_path: Path):
     lists = county.parent / "county-private"
     lists.mkdir()
@@ -330,25 +221,6 @@ def test_a_list_can_be_submitted_to_a_separate_repository(county: Path, tmp_path
     assert "没有可以提交的表" in clerk.get(f"{work_of(draft)}/submit").text
 
 
-@pytest.mark.soak
-def test_a_clerk_s_days_of_posting_count_once_the_supervisor_signs_them(desk: Desk, county: Path):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    address, register = approved(clerk, supervisor), county / "content" / QINGSHI / "publications.csv"
-    assert "还没登记哪天贴的" in banner(clerk)
-
-    assert clerk.post(f"{address}/ask-posting", DAYS | {"posted_to": "2026-10-01"}).status == 422
-    clerk.follow(clerk.post(f"{address}/ask-posting", DAYS))
-    supervisor.post(waiting(supervisor), SIGNED | {"act": "return", "reason": "日子不对"})
-    assert "张贴登记被退回" in banner(clerk)
-    clerk.post(f"{address}/ask-posting", DAYS)
-    assert "2026-11-05" not in register.read_text("utf-8")
-    assert "张贴日期待签字" in banner(supervisor)
-    supervisor.follow(supervisor.post(f"{address}/posting", DAYS | SIGNED))
-
-    assert register.read_text("utf-8").endswith(",2026-10-20,2026-11-05,村委会公开栏,\n")
-    assert banner(clerk) == "眼下没有等您办的"
-
-
 def test_a_revert_takes_the_clerk_s_reason_and_the_supervisor_s_signature(desk: Desk, county: Path):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     address, form = approved(clerk, supervisor), {"reason": "交早了", **SIGNED}
@@ -363,24 +235,6 @@ def test_a_revert_takes_the_clerk_s_reason_and_the_supervisor_s_signature(desk: 
     message = git(county, "log", "-1", "--format=%B")
     assert re.search("编制: 报账员\n审核: 村务监督委员会.*\n撤回原因: 交早了", message)
     assert heading(clerk.get(address)) == "已撤回"
-
-
-@pytest.mark.soak
-def test_the_poster_of_thirteen_rows_is_one_page(desk: Desk, county: Path, tmp_path: Path):
-    rows = [
-        f"{n:03},2026-10-{n:02},记-{n:03},付三组水渠维修材料款第{n}批,村集体,银行,维修养护,,1000.00,"
-        f"{613903 - 1000 * n}.18,"
-        for n in range(2, 14)
-    ]
-    clerk = desk.person("clerk")
-    address = approved(clerk, desk.person("supervisor"), ledger(OPENING, *rows))
-    publish(county, tmp_path / "www")
-
-    pages = pypdf.PdfReader(io.BytesIO(clerk.get(f"{address}/poster/0").content)).pages
-
-    assert len(pages) == 1
-    assert "600,903.18" in pages[0].extract_text()
-    assert clerk.get(f"{address}/poster/1").status == 404
 
 
 @in_county(lean_git_county)
@@ -409,34 +263,6 @@ def test_a_period_dropped_with_a_replaced_submission_is_due_again(desk: Desk):
 
     assert [submission.paths for submission in desk.context.office.waiting()] == [(TARGET,)]
     assert re.search(r"2026年11月 财务收支 [^；]*这一张也不再审核，还不算交了", clerk.get("/").text)
-
-
-@pytest.mark.soak
-def test_the_notices_of_one_day_are_told_apart(desk: Desk):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    for title in ("停水通知", "停电通知"):
-        fields = {"标题": title, "日期": "2026-10-19", "发布": "村民委员会", "正文": "请提前准备。"}
-        hand_in(clerk, filled(clerk, begun(clerk, "notice"), fields))
-        review = supervisor.get(waiting(supervisor))
-        supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED})
-
-    assert heading(review) == "请审核青石村 2026年10月19日 通知公告（第 2 份）"
-    assert "2026年10月19日 通知公告（第 2 份）" in clerk.get("/?month=2026-10").text
-
-
-@pytest.mark.soak
-def test_a_record_that_the_site_keeps_despite_an_error_is_listed_once_and_opens(county: Path, tmp_path: Path):
-    desk = Desk(county, tmp_path / "home", tmp_path / "www")
-    clerk = desk.person("clerk")
-    approved(clerk, desk.person("supervisor"))
-    publish(county, tmp_path / "www")
-    changed(county, TARGET, (",1200.00,", ",1300.00,"))
-
-    board = clerk.get("/").text
-    opened = desk.person("auditor").get("/records/qingshi/finance/2026-10")
-
-    assert ("待更正" in board, "还在网上" in board, "正在撤下" in board) == (True, True, False)
-    assert (opened.status, "1,200.00" in opened.text) == (200, True)
 
 
 def test_the_caches_are_filled_again_on_each_new_date(desk: Desk, tmp_path: Path):

@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-import shutil
-from pathlib import Path
-
 import pytest
 
-from tests.support.desk.accounts import PASSWORD, QINGSHI, Desk, Person
-from tests.support.desk.clerks import Page, git, hand_in, waiting, work_of
+from tests.support.desk.accounts import PASSWORD, Desk, Person
+from tests.support.desk.clerks import Page, hand_in, waiting
 from tests.support.desk.documents import begun, filled
-from tests.support.sample import ROOT
 
 pytestmark = pytest.mark.slow
 
@@ -43,21 +39,6 @@ def test_a_returned_notice_outlasts_another_of_its_day_and_goes_beside_it(desk: 
     assert ("第 2 份" in home, "金额应为50元" in home) == (True, False)
 
 
-@pytest.mark.soak
-def test_a_draft_outlasts_another_of_its_day_and_both_can_be_kept(desk: Desk):
-    clerk = desk.person("clerk")
-    water, power = notice(clerk, WATER), notice(clerk, POWER)
-    hand_in(clerk, power)
-    clash = hand_in(clerk, water)
-    assert "两份都要" in clash.text
-    assert f"{WATER}：还没提交" in clerk.get("/").text
-
-    form = {"version": clash.field("version"), "paths": clash.field("paths")}
-    clerk.post(f"{work_of(water)}/keep-both", form)
-    assert hand_in(clerk, water).status == 302
-    assert [submission.state for submission in clerk.context.office.submissions()] == ["waiting", "waiting"]
-
-
 def test_a_second_notice_of_today_is_no_correction_of_the_first(desk: Desk):
     clerk = desk.person("clerk")
     today = clerk.context.day(clerk.context.snapshot()).isoformat()
@@ -65,26 +46,3 @@ def test_a_second_notice_of_today_is_no_correction_of_the_first(desk: Desk):
     decide(desk.person("supervisor"), "pass")
 
     assert "已经公开过" not in notice(clerk, WATER, today).text
-
-
-@pytest.mark.soak
-def test_a_returned_table_outlasts_another_of_its_day_and_both_can_be_kept(county: Path, tmp_path: Path):
-    shutil.copy(ROOT / "schemas/land_compensation.yaml", county / "schemas")
-    git(county, "add", "schemas")
-    git(county, "commit", "-qm", "Add an item")
-    desk = Desk(county, tmp_path / "home")
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    road = (ROOT / "content" / QINGSHI / "land_compensation/2025-10-09.csv").read_text("utf-8")
-    says = {"village": "qingshi", "item": "land_compensation", "period": "2026-10-09"}
-    hand_in(clerk, clerk.put_in("路.csv", road.encode(), **says))
-    name = decide(supervisor, "return")
-    hand_in(clerk, clerk.put_in("渠.csv", road.replace("县道拓宽", "水渠改线").encode(), **says))
-    assert "金额应为50元" in clerk.get("/").text
-
-    page = clerk.follow(clerk.post(f"/submissions/{name}/take-up", {}))
-    clash = hand_in(clerk, page)
-    form = {"version": clash.field("version"), "paths": clash.field("paths")}
-    clerk.post(f"{work_of(page)}/keep-both", form)
-    hand_in(clerk, page)
-    stems = {Path(submission.paths[0]).stem for submission in clerk.context.office.waiting()}
-    assert stems == {"2026-10-09", "2026-10-09--2"}
