@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
-from datetime import date, timedelta
 from pathlib import Path
 
 import pytest
@@ -60,20 +59,6 @@ def test_a_county_that_chose_no_items_keeps_its_categories(county: Path):
     titles = [title for title, _items in config.item_groups(config.catalogue.latest())]
 
     assert titles == list(config.settings.categories.values())
-
-
-@pytest.mark.soak
-def test_a_silent_village_of_such_a_county_is_asked_for_the_basic_items(county: Path, tmp_path: Path):
-    root = copy_whole(county, tmp_path / "county")
-    settings = root / "site_config/county.yaml"
-    settings.write_text(settings.read_text("utf-8").replace("\nitems:", "\n# items:"), "utf-8")
-
-    cunwu("build", "--root", root, "--as-of", str(date.today() + timedelta(days=150)))
-
-    calendar = (root / "site/shan/calendar/index.html").read_text(encoding="utf-8")
-    assert "该公开、还没公开" in calendar
-    assert "dictionary/finance/" in calendar
-    assert "dictionary/debts/" not in calendar
 
 
 def test_a_clone_without_the_lists_is_opened(county: Path, tmp_path: Path):

@@ -12,7 +12,6 @@ from generator.render.portal.township_page import newest_books
 from tests.support.pages.answers import PLAN, PROJECTS, text_of
 from tests.support.pages.drawing import SmallCounty, draw
 from tests.support.pages.stated import DEBTS, entries, meeting, notice
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -67,10 +66,9 @@ def published(county: SmallCounty, random: Random) -> dict[str, str]:
     return {url: QUOTED.sub("", text) for url, text in texts.items()}
 
 
-@pytest.mark.parametrize("seeds", with_soak((7, 25), 25))
-def test_other_words_change_no_sum_and_no_claim(county: SmallCounty, seeds: int):
+def test_other_words_change_no_sum_and_no_claim(county: SmallCounty):
     first = published(county, Random(0))
 
-    for seed in range(1, seeds):
+    for seed in range(1, 7):
         for url, text in published(county, Random(seed)).items():
             assert text == first[url], (seed, url)

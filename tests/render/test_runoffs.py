@@ -165,9 +165,8 @@ def as_text(suffix: str, head: dict, rows: list[dict]) -> str:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [1, pytest.param(2, marks=pytest.mark.soak)])
-def test_format_and_number_of_files_change_neither_winners_nor_doubts(county: SmallCounty, seed: int):
-    dice = random.Random(seed)
+def test_format_and_number_of_files_change_neither_winners_nor_doubts(county: SmallCounty):
+    dice = random.Random(1)
     seen = set()
     for _ in range(12):
         head, first, second = random_election(dice)

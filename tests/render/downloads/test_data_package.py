@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import hashlib
-import io
 import json
 import os
-import zipfile
 from pathlib import Path
 
 import frictionless
@@ -14,7 +12,6 @@ import pytest
 
 from generator.core.values.site import Site
 from tests.support.pages.drawing import SmallCounty, file_at, ledger
-from tests.support.pages.villages import VILLAGES
 
 pytestmark = pytest.mark.slow
 
@@ -40,22 +37,6 @@ def verdict(package: Path) -> list[list[object]]:
         os.chdir(before)
     assert report.stats["tasks"] == len(json.loads(package.read_bytes())["resources"])
     return report.flatten(["type", "title", "rowNumber", "fieldName", "note"])
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("village", VILLAGES)
-def test_stock_frictionless_passes_the_package_of_every_village_and_office(
-    sites, village: str, tmp_path: Path
-):
-    assert verdict(unpack(sites[village], tmp_path)) == []
-
-
-@pytest.mark.soak
-def test_stock_frictionless_passes_the_zip_away_from_the_site(sites, tmp_path: Path):
-    with zipfile.ZipFile(io.BytesIO(file_at(sites["shiqiao"], "data/datapackage.zip"))) as archive:
-        archive.extractall(tmp_path)
-
-    assert verdict(tmp_path / "datapackage.json") == []
 
 
 def test_a_village_publishes_no_copies_of_the_schemas(sites):

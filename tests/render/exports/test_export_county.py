@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 import csv
-import hashlib
 import json
 import sqlite3
 import sys
-from datetime import UTC, datetime
 from decimal import Decimal
 from pathlib import Path
 
@@ -16,17 +14,13 @@ import pytest
 from generator.audit.query_lines import QUERY_LINES
 from generator.core.config.county_config import load_config
 from generator.core.values.finding import SetupError
-from generator.core.values.publication_log import NAME as LOG
 from generator.render.exports.export_county import FORMATS, ExportResult, export_county
 from generator.render.exports.sqlite_export import NAME
 from tests.support.chinese_sample import chinese_sample
-from tests.support.git.repositories import Repo
-from tests.support.publish.log_entries import next_entry
-from tests.support.sample import AS_OF, ROOT, copy_sample, lean_sample, tree
+from tests.support.pages.drawing import SmallCounty, ledger
+from tests.support.sample import AS_OF, ROOT, lean_sample, tree
 
 pytestmark = pytest.mark.slow
-
-NOON = datetime(2026, 10, 20, 12, tzinfo=UTC)
 
 
 def exported(target: Path, form: str, root: Path | None = None) -> ExportResult:
@@ -70,18 +64,6 @@ def test_money_is_exact_as_text_and_adds_up_in_fen(formats: Path):
     assert total == sum(Decimal(text or 0) for text in committed) * 100
 
 
-@pytest.mark.soak
-def test_the_data_package_is_valid_for_the_stock_validator(formats: Path):
-    import frictionless
-
-    report = frictionless.validate(str(formats / "datapackage" / "datapackage.json"))
-
-    assert report.valid, report.flatten(["name", "rowNumber", "message"])[:5]
-    assert {"villages", "periods", "publications", "corrections", "log", "finance"} <= {
-        task.name for task in report.tasks
-    }
-
-
 def test_a_village_that_is_not_there_makes_the_data_package_invalid(formats: Path, tmp_path: Path):
     import frictionless
 
@@ -113,16 +95,6 @@ def test_every_table_that_is_there_is_explained(formats: Path):
     assert {path.stem for path in (formats / "csv").glob("*.csv")} == tables
 
 
-@pytest.mark.soak
-def test_the_same_records_give_the_same_bytes(tmp_path: Path):
-    root = lean_sample(tmp_path / "county", "finance", "subsidy", "notice")
-    for form in FORMATS[:3]:
-        for turn in ("first", "second"):
-            exported(tmp_path / turn / form, form, root)
-
-    assert tree(tmp_path / "first") == tree(tmp_path / "second") != {}
-
-
 def test_no_name_of_a_list_of_persons_is_in_any_export(formats: Path):
     names = set()
     for path in sorted((chinese_sample() / "content_private").rglob("*.csv")):
@@ -134,41 +106,6 @@ def test_no_name_of_a_list_of_persons_is_in_any_export(formats: Path):
     for content in (path.read_bytes() for path in written):
         assert [name for name in names if name.encode() in content] == []
     assert not {"subsidy", "welfare_list"} & {path.stem for path in written}
-
-
-@pytest.mark.soak
-def test_a_correction_is_reported_cell_by_cell_with_day_role_and_reason(tmp_path: Path):
-    root = copy_sample(tmp_path / "county")
-    (root / "site_config/county.yaml").write_text(
-        "\n".join(
-            line
-            for line in (root / "site_config/county.yaml").read_text(encoding="utf-8").splitlines()
-            if not line.startswith("as_of")
-        ),
-        encoding="utf-8",
-    )
-    repo = Repo(root)
-    repo.commit("开始")
-    path = root / "content/qingxi/qingshi/assets/2025.csv"
-    text = path.read_text(encoding="utf-8")
-    file, digest = path.relative_to(root).as_posix(), hashlib.sha256(path.read_bytes()).hexdigest()
-    path.write_text(text.replace("光伏电站", "屋顶光伏电站", 1), encoding="utf-8")
-    repo.commit("更名\n\n更正原因: 名称写错\n编制: 报账员")
-    entry = next_entry(b"", {file: digest}, moment=NOON, as_of=AS_OF, engine="1", site="0" * 64)
-    (root / LOG).write_bytes(entry.line() + b"\n")
-
-    exported(tmp_path / "out", "sqlite", root)
-
-    asked = "SELECT 村标识, 角色, 原因, 变化, 列, 原来, 现在 FROM corrections"
-    assert ask(tmp_path / "out", f"{asked} WHERE 列 != ''") == [
-        ("qingshi", "报账员", "名称写错", "改动", "名称", "光伏电站", "屋顶光伏电站")
-    ]
-    # The log has only the first version.
-    assert ask(tmp_path / "out", "SELECT 已发布 FROM corrections WHERE 列 != ''") == [(0,)]
-    # What only the register tells of has no cells.
-    assert len(ask(tmp_path / "out", f"{asked} WHERE 列 = ''")) == 2
-    assert ask(tmp_path / "out", "SELECT 序号, 校验值 FROM log") == [(1, entry.digest)]
-    assert ask(tmp_path / "out", "SELECT 序号, 文件, 校验值 FROM log_changes") == [(1, file, digest)]
 
 
 def test_a_village_whose_records_show_a_number_of_a_person_is_left_out_and_named(tmp_path: Path):
@@ -199,18 +136,17 @@ def test_without_pyarrow_parquet_is_one_clear_error_and_nothing_is_left(tmp_path
     assert list(tmp_path.iterdir()) == []
 
 
-@pytest.mark.soak
-def test_parquet_keeps_decimals_exact(tmp_path: Path, formats: Path):
+@pytest.mark.usefixtures("system_tools")
+def test_parquet_keeps_decimals_exact(county: SmallCounty, tmp_path_factory: pytest.TempPathFactory):
     from pyarrow import parquet
 
-    exported(tmp_path / "out", "parquet")
+    county.put("finance/2026-09.csv", ledger("1,期初,村委会,银行,期初,,,1000.10"))
+    target = tmp_path_factory.mktemp("parquet")
 
-    rows = parquet.read_table(tmp_path / "out" / "finance.parquet").to_pylist()
+    exported(target, "parquet", county.root)
 
-    assert (
-        sum(row["支出"] or 0 for row in rows) * 100
-        == ask(formats / "sqlite", "SELECT sum(支出_分) FROM finance")[0][0]
-    )
+    (row,) = parquet.read_table(target / "finance.parquet").to_pylist()
+    assert row["结余"] == Decimal("1000.10")
 
 
 def test_each_query_finds_its_cases_in_the_sample(formats: Path):

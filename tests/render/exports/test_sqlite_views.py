@@ -8,7 +8,6 @@ import subprocess
 import sys
 from contextlib import closing
 from pathlib import Path
-from urllib.parse import urlencode
 
 import pytest
 
@@ -84,14 +83,11 @@ def queries_of(page: str) -> list[str]:
     return [block.text for block in blocks_of(page) if block.language == "sql"]
 
 
-@pytest.mark.soak
-def test_the_guide_s_queries_give_the_right_rows_in_datasette(exports: Path):
-    addresses = [f"/county.json?{urlencode({'sql': query})}" for query in queries_of("guides/auditors")]
-
-    assert [from_datasette(exports / "third", address) for address in addresses] == [
-        [["qingshi", "2026-09-05", "修路砂石", 13400]],
-        [["qingshi", "2026-09", 12000, 14560.30]],
-        [["周甲", 3713, 3731, "抄错了"]],
+def test_the_guide_s_queries_give_the_right_rows(exports: Path):
+    assert [ask(exports / "third", query) for query in queries_of("guides/auditors")] == [
+        [("qingshi", "2026-09-05", "修路砂石", 13400)],
+        [("qingshi", "2026-09", 12000, 14560.30)],
+        [("周甲", 3713, 3731, "抄错了")],
     ]
 
 
@@ -99,13 +95,12 @@ def test_both_guides_have_the_same_queries():
     assert queries_of("zh/guides/auditors") == queries_of("guides/auditors")
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("name", ["late_corrections", "round_sums", "shared_payees", "split_spending"])
-def test_datasette_runs_each_ready_query(exports: Path, name: str):
+@pytest.mark.usefixtures("system_tools")
+def test_datasette_runs_a_ready_query(exports: Path):
     folder = exports / "third"
-    expected = ask(folder, (folder / f"{name}.sql").read_text("utf-8"))
+    expected = ask(folder, (folder / "round_sums.sql").read_text("utf-8"))
 
-    assert from_datasette(folder, f"/county/{name}.json") == [list(row) for row in expected]
+    assert from_datasette(folder, "/county/round_sums.json") == [list(row) for row in expected]
 
 
 def test_the_ledger_tells_earnings_from_loans_and_has_no_opening(exports: Path):

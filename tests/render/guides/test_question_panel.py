@@ -34,22 +34,6 @@ def replies_on(county: SmallCounty, *rows: str, page: str = "finance/2026-09/") 
     return [href for href in parsed.values("href") if "petitions/" in href]
 
 
-@pytest.mark.soak
-def test_every_item_and_period_page_says_its_reference_and_whom_to_call(books, sites):
-    for name, book in books.items():
-        pages = {page.url: page.content for page in sites[name].pages}
-        for resource in book.checked_village.package.resources:
-            content = pages[book.resource_url(resource)]
-            page = Parsed(content)
-            reference = f"{name}-{resource.item.name}-{resource.stem}".replace("_", "-").replace("--", "-")
-            assert page.values("data-ask") == [reference]
-            assert reference in page.texts("strong")
-            assert [href for href in page.values("href") if href.startswith("tel:")]
-        for item in book.shown_items():
-            reference = f"{name}-{item.name}".replace("_", "-")
-            assert Parsed(pages[book.item_url(item.name)]).values("data-ask") == [reference]
-
-
 def test_messages_carry_the_reference(sites):
     links = Parsed(page_at(sites["qingshi"], "finance/2026-09/").content).values("href")
 

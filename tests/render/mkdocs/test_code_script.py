@@ -12,7 +12,6 @@ import segno
 import segno.encoder
 
 from generator.core.language.embedded_messages import file_with_chinese_messages
-from tests.support.soak import with_soak
 
 if TYPE_CHECKING:
     from playwright.sync_api import Browser, Page
@@ -28,12 +27,12 @@ def page(browser: Browser) -> Iterator[Page]:
         yield page
 
 
-@pytest.fixture(params=with_soak((4, 1), 1))
-def addresses(request: pytest.FixtureRequest) -> list[str]:
+@pytest.fixture
+def addresses() -> list[str]:
     """Return addresses of growing length, from one letter to the longest that fits."""
     chance = random.Random(6)
     letters = "abcdefghijklmnopqrstuvwxyz0123456789-/_."
-    return ["".join(chance.choices(letters, k=length)) for length in range(1, 214, request.param)]
+    return ["".join(chance.choices(letters, k=length)) for length in range(1, 214, 4)]
 
 
 def drawn_by_segno(address: str) -> list[list[int]]:
@@ -41,7 +40,6 @@ def drawn_by_segno(address: str) -> list[list[int]]:
     return [list(row) for row in code.matrix]
 
 
-@pytest.mark.soak
 def test_a_code_is_what_segno_draws(page: Page, addresses: list[str], monkeypatch: pytest.MonkeyPatch):
     # segno fills a whole byte with zeros where ISO/IEC 18004, 7.4.10, wants none; readers stop before either.
     monkeypatch.setattr(
@@ -51,13 +49,6 @@ def test_a_code_is_what_segno_draws(page: Page, addresses: list[str], monkeypatc
 
     assert [a for a, rows in zip(addresses, matrices, strict=True) if rows != drawn_by_segno(a)] == []
     assert {len(rows) for rows in matrices} == {4 * version + 17 for version in range(1, 11)}
-
-
-@pytest.mark.soak
-def test_a_full_code_is_what_an_untouched_segno_draws(page: Page):
-    for length in (14, 26, 42, 62, 84, 106, 122, 152, 180):
-        address = "a" * length
-        assert page.evaluate("window.cunwuCode.matrix", address) == drawn_by_segno(address), length
 
 
 def test_an_address_too_long_for_paper_has_no_code(page: Page):

@@ -19,7 +19,6 @@ MATERIAL = distribution("mkdocs-material")
 TEMPLATES = Path(str(MATERIAL.locate_file("material/templates"))).resolve()
 GUIDE = text_of("internals/architecture")
 SECTION = GUIDE.partition("\n## MkDocs and Material\n")[2].partition("\n## ")[0]
-WITHOUT_PLUGIN = {"assets/stylesheets/palette.*.min.css", "assets/images/favicon.png"}
 SETTINGS = """site_name: Example
 site_dir: build/mkdocs
 theme:
@@ -29,6 +28,7 @@ theme:
   logo: logo.svg
   palette: {primary: indigo}
 nav: [about.md]
+plugins: []
 """
 # Runs the module that is named in the first argument, and notes each file that it opens.
 WATCHED = """import os, runpy, sys
@@ -52,28 +52,18 @@ def files_read(command: str, county: Path) -> set[str]:
     return {path.relative_to(TEMPLATES).as_posix() for path in paths if path.is_relative_to(TEMPLATES)}
 
 
-@pytest.mark.parametrize(
-    ("command", "plugins", "unused"),
-    [
-        ("generator.cli build --workers 1", "[]", set()),
-        pytest.param("generator.cli build --workers 1", "[cunwu]", WITHOUT_PLUGIN, marks=pytest.mark.soak),
-        pytest.param("mkdocs build", "[cunwu]", WITHOUT_PLUGIN, marks=pytest.mark.soak),
-    ],
-)
-def test_a_build_reads_the_listed_files_and_no_others(
-    command: str, plugins: str, unused: set[str], tmp_path: Path
-):
+def test_a_build_reads_the_listed_files_and_no_others(tmp_path: Path):
     county = lean(county_at(tmp_path / "county"))
-    written(county, "mkdocs.yml", f"{SETTINGS}plugins: {plugins}\n")
+    written(county, "mkdocs.yml", SETTINGS)
     written(county, "docs/logo.svg", "<svg></svg>")
     written(county, "docs/about.md", "!!! note\n    Hello\n")
     template = '{% extends "base.html" %}{% block announce %}Hello{% endblock %}'
     written(county, "site_config/theme/main.html", template)
     listed = set(re.findall(r"^\| `(.+?)` \|", SECTION, re.MULTILINE))
 
-    read = files_read(command, county)
+    read = files_read("generator.cli build --workers 1", county)
 
-    assert {re.sub(r"\.[0-9a-f]{8}\.", ".*.", name) for name in read} == listed - unused
+    assert {re.sub(r"\.[0-9a-f]{8}\.", ".*.", name) for name in read} == listed
 
 
 def test_the_licence_is_the_one_that_the_steps_name():

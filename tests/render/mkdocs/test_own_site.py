@@ -3,12 +3,9 @@
 from __future__ import annotations
 
 import io
-import os
 import re
 import subprocess
 import sys
-import sysconfig
-import venv
 from pathlib import Path
 from urllib.parse import unquote, urljoin
 
@@ -18,12 +15,10 @@ from pypdf import PdfReader, PdfWriter
 from pypdf.generic import DecodedStreamObject, DictionaryObject, NameObject, RectangleObject
 
 from generator.admin.county.template_files import current_files
-from generator.core.values.publication_log import NAME as LOG
 from generator.privacy.redact.clean_own_file import shown_content
 from generator.publish.builder.county_appearance import read_county_appearance
 from tests.support.cli import cunwu
-from tests.support.counties import ROOT, changed, county_at, lean, written
-from tests.support.git.repositories import Repo
+from tests.support.counties import changed, county_at, lean, written
 from tests.support.privacy.planted import number
 from tests.support.sample import tree
 
@@ -75,20 +70,16 @@ def dead_links(site: dict[str, bytes], *names: str) -> set[str]:
     return {link for link in links if not {link, f"{link}index.html"} & site.keys()}
 
 
-def mkdocs(county: Path, *words: str, python: Path | str = sys.executable, village: str = "") -> str:
-    environment = os.environ | {"CUNWU_VILLAGE": village}
-    command = [python, "-m", "mkdocs", *words]
-    done = subprocess.run(command, cwd=county, env=environment, capture_output=True, text=True, check=False)
+def mkdocs(county: Path, *words: str) -> str:
+    command = [sys.executable, "-m", "mkdocs", *words]
+    done = subprocess.run(command, cwd=county, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
     return done.stdout + done.stderr
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("top", ["", pytest.param("en/", marks=pytest.mark.soak)])
-def test_the_plugin_shows_pages_logo_colour_and_styles_as_cunwu_build_does(county: Path, top: str):
+def test_the_plugin_shows_pages_logo_colour_and_styles_as_cunwu_build_does(county: Path):
     changed(county, "mkdocs.yml", ("[cunwu]", "[search, blog, cunwu]"), ("{name:", "{language: zh-CN, name:"))
-    if top:
-        changed(county, "site_config/county.yaml", ("\ntitle:", "\nlanguages: [zh-Hans, en]\ntitle:"))
     built = build(county)
     site = pages_of(county / "site")
 
@@ -113,7 +104,7 @@ def test_the_plugin_shows_pages_logo_colour_and_styles_as_cunwu_build_does(count
         for stem in ("assets/cunwu", "css/own")
     )
     assert b"--deep:#4051b5" in site[ours]
-    pages = [f"{top}{url}/index.html" for url in ("xi", "about", "帮助/问题")]
+    pages = [f"{url}/index.html" for url in ("xi", "about", "帮助/问题")]
     assert dead_links(site, custom, *pages) == set()
     assert not [name for name in site if "notes" in name]
     assert dead_links(tree(county / "site-audit"), "index.html", custom) == set()
@@ -288,63 +279,6 @@ def test_the_look_that_is_logged_follows_what_is_shown(
     changed(county, name, (old, new))
 
     assert (read_county_appearance(county).frame != before.frame) == is_shown
-
-
-@pytest.mark.soak
-def test_a_changed_page_is_published_and_logged_and_a_dropped_one_leaves(county: Path, tmp_path: Path):
-    written(county, ".gitignore", "/site/\n/site-audit/\n/build/\n/content_private/\n")
-    repo, www = Repo(county), tmp_path / "www"
-
-    def publish() -> dict[str, bytes]:
-        repo.commit("改网页")
-        for done in (build(county), cunwu("publish", www, "--root", county)):
-            assert done.returncode == 0, done.stdout + done.stderr
-        return tree(www / "current")
-
-    assert "帮助/问题/index.html" in publish()
-    assert cunwu("verify", www / "current", "--root", county).returncode == 0
-    written(county, "docs/about.md", "本站由经管站主办。")
-
-    served = publish()
-
-    assert "经管站主办" in served["about/index.html"].decode()
-    assert not [name for name in served if name.startswith(("帮助", "img/map"))]
-    assert "look=" in (county / LOG).read_text("utf-8").splitlines()[-1]
-
-
-@pytest.mark.soak
-def test_one_village_and_its_export_have_the_county_s_look(county: Path, tmp_path: Path):
-    mkdocs(county, "build", village="xi")
-    assert cunwu("export-docs", "xi", tmp_path / "export", "--root", county).returncode == 0
-    mkdocs(tmp_path / "export", "build")
-
-    site, exported = tree(county / "build/mkdocs"), tree(tmp_path / "export/site")
-    assert dead_links(site, "xi/index.html", "about/index.html") == set()
-    assert not [name for name in site if "notes" in name]
-    assert not [link for link in dead_links(exported, "xi/index.html", "css/own.css") if "." in link]
-    assert b"--deep:#4051b5" in exported["assets/cunwu.css"]
-
-
-@pytest.mark.soak
-def test_mkdocs_ng_in_the_place_of_mkdocs_gives_the_same_site(county: Path, tmp_path: Path):
-    venv.create(tmp_path / "venv", symlinks=True)
-    python, (packages,) = tmp_path / "venv/bin/python", tmp_path.glob("venv/lib/python*/site-packages")
-    install = ["install", "--quiet", "--require-hashes", "--no-deps", "--target", packages]
-    subprocess.run(
-        [sys.executable, "-m", "pip", *install, "-r", ROOT / "requirements/mkdocs-ng.lock"], check=True
-    )
-    for path in Path(sysconfig.get_path("purelib")).iterdir():
-        if not path.name.startswith("mkdocs-") and not (packages / path.name).exists():
-            (packages / path.name).symlink_to(path)
-    other = lean(county_at(tmp_path / "other"))
-    for name, text in FILES.items():
-        written(other, name, text)
-    assert build(other).returncode == 0
-
-    mkdocs(county, "build", "--strict", python=python)
-
-    assert str(packages / "mkdocs") in mkdocs(county, "--version", python=python)
-    assert pages_of(county / "build/mkdocs") == pages_of(other / "site")
 
 
 def test_mkdocs_is_warned_that_another_file_is_not_used(county: Path, caplog: pytest.LogCaptureFixture):

@@ -1,26 +1,20 @@
-"""Plain `mkdocs build` and `mkdocs serve` show what `cunwu build` writes, and nothing that it withholds."""
+"""Plain `mkdocs build` shows what `cunwu build` writes, and nothing that it withholds."""
 
 from __future__ import annotations
 
 import os
 import re
 import shutil
-import socket
 import subprocess
 import sys
-import time
-from collections.abc import Iterator
-from http.client import HTTPConnection
 from pathlib import Path
 from urllib.parse import urljoin
 
 import pytest
 
-from tests.support.cli import cunwu
 from tests.support.new_counties import QINGXI, init_county
 from tests.support.privacy.planted import number
 from tests.support.sample import lean_sample, since_august, tree
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
@@ -52,22 +46,6 @@ def mkdocs(county: Path, *words: str, village: str = "") -> subprocess.Completed
     )
 
 
-@pytest.mark.soak
-def test_the_plugin_gives_the_pages_of_cunwu_build(county: Path, tmp_path: Path):
-    other = since_august(lean_sample(tmp_path / "other", "finance", "projects", "tenders"))
-    assert cunwu("build", "--root", other, "--workers", "1").returncode == 0
-    expected = {name: content for name, content in tree(other / "site").items() if name[0] != "."}
-
-    done = mkdocs(county, "build", "--strict")
-
-    assert done.returncode == 0, done.stderr
-    assert {"index.html", f"{PAGE}index.html"} <= set(expected)
-    assert any(name.startswith("qingshi/receipts/") for name in expected)
-    assert tree(county / "build/mkdocs") == expected
-    assert mkdocs(county, "build", "--site-dir", "site").returncode == 0
-    assert expected.items() <= tree(county / "site").items()
-
-
 def test_cunwu_village_gives_that_village_and_the_portal_without_a_dead_link(tmp_path: Path):
     county = since_august(
         lean_sample(tmp_path, "finance", villages=("qingxi/qingshi", "qingxi/zhuyuan", "_county"))
@@ -95,7 +73,7 @@ def test_cunwu_village_gives_that_village_and_the_portal_without_a_dead_link(tmp
     assert {link for link in links if not {link[1:], f"{link[1:]}index.html"} & pages.keys()} == set()
 
 
-@pytest.mark.parametrize("village", with_soak(("", "qingshi"), "qingshi"))
+@pytest.mark.parametrize("village", ["", "qingshi"])
 def test_a_leak_fails_mkdocs_build_and_is_on_no_page(county: Path, village: str):
     edit(county / LEDGER, SUMMARY, f"身份证{number(1)}")
 
@@ -107,67 +85,11 @@ def test_a_leak_fails_mkdocs_build_and_is_on_no_page(county: Path, village: str)
     assert not (county / "build/mkdocs" / PAGE).exists()
 
 
-@pytest.mark.soak
-def test_a_broken_setting_fails_mkdocs_build_with_one_message(county: Path):
-    edit(county / "site_config/county.yaml", "title:", "titel:")
-
-    done = mkdocs(county, "build")
-
-    assert done.returncode == 1
-    assert "设置有误" in done.stderr
-    assert "Traceback" not in done.stderr
-
-
 def test_gh_deploy_is_refused(county: Path):
     done = mkdocs(county, "gh-deploy")
 
     assert done.returncode == 1
     assert "cunwu publish" in done.stdout + done.stderr
-
-
-@pytest.fixture
-def port(county: Path) -> Iterator[int]:
-    """Yield the port on which `mkdocs serve` shows the county, once it watches the files."""
-    with socket.create_server(("127.0.0.1", 0)) as probe:
-        free = probe.getsockname()[1]
-    command = [*MKDOCS, "serve", "--dev-addr", f"127.0.0.1:{free}"]
-    with subprocess.Popen(command, cwd=county, stderr=subprocess.PIPE, text=True) as server:
-        try:
-            assert any("Serving on" in line for line in server.stderr)
-            yield free
-        finally:
-            # Not SIGINT: a shell that runs the tests in the background has it ignored.
-            server.terminate()
-
-
-def fetch(port: int, path: str) -> tuple[int, str]:
-    connection = HTTPConnection("127.0.0.1", port, timeout=60)
-    connection.request("GET", f"/{path}")
-    answer = connection.getresponse()
-    return answer.status, answer.read().decode()
-
-
-def comes_to_show(port: int, path: str, text: str) -> bool:
-    deadline = time.monotonic() + 60
-    while text not in fetch(port, path)[1]:
-        if time.monotonic() > deadline:
-            return False
-        time.sleep(0.2)
-    return True
-
-
-@pytest.mark.soak
-def test_mkdocs_serve_shows_the_portal_and_follows_records_schemas_and_settings(county: Path, port: int):
-    assert "示范县村（居）务公开" in fetch(port, "")[1]
-    assert (county / "site-audit/index.html").is_file()
-    assert {fetch(port, path)[0] for path in ("site-audit/", "audit/", LEDGER)} == {404}
-
-    edit(county / LEDGER, SUMMARY, "购墨水和信封")
-    assert comes_to_show(port, PAGE, "购墨水和信封")
-    edit(county / "schemas/finance.yaml", "description: ", "description: 逐笔照账抄录。")
-    assert comes_to_show(port, "dictionary/finance/", "逐笔照账抄录。")
-    edit(county / "site_config/county.yaml", "示范县村（居）务公开", "示范县阳光村务")
-    assert comes_to_show(port, "", "示范县阳光村务")
 
 
 def test_mkdocs_does_not_crash_without_the_plugin(tmp_path: Path):

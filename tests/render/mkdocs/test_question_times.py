@@ -12,7 +12,6 @@ from generator.render.templating.own_assets import PACKAGE_THEME
 READ = '([tables, text, today]) => cunwuQuestion(tables, "").readExactly(text, today)'
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(
     ("asked", "today", "start", "is_unsure"),
     [

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import subprocess
 import sys
 from pathlib import Path
 from types import ModuleType
@@ -15,7 +14,6 @@ from mkdocs.plugins import BasePlugin
 
 from generator.core.config.settings import Settings
 from generator.core.values.site import Page, Site
-from generator.render.mkdocs.mkdocs_export import write_docs_tree
 from generator.render.mkdocs.mkdocs_hook import OneVillage
 from generator.render.mkdocs.page_renderer import PageRenderer
 from tests.support.pages.reading import links_in, words_in
@@ -25,31 +23,6 @@ pytestmark = pytest.mark.slow
 
 class OneVillagePlugin(OneVillage, BasePlugin):
     """Passes the events of MkDocs to the handlers for one village."""
-
-
-@pytest.fixture
-def exported(root: Path, settings: Settings, village: Site, tmp_path: Path) -> Path:
-    """Return the output of stock MkDocs, run where our package cannot be imported."""
-    write_docs_tree(village, settings, tmp_path, root=root)
-    code = "import sys; sys.modules['generator'] = None; from mkdocs.__main__ import cli; cli()"
-    command = [sys.executable, "-P", "-c", code, "build", "--strict", "--quiet"]
-    subprocess.run(command, cwd=tmp_path, check=True, capture_output=True)
-    return tmp_path / "site"
-
-
-@pytest.mark.soak
-def test_an_exported_site_reads_the_same_under_stock_mkdocs(
-    exported: Path, root: Path, settings: Settings, village: Site
-):
-    shell = PageRenderer(root, settings)
-    # An exported village has none of the county's pages, so its footer does not link to them.
-    shell.config.extra["has_portal"] = False
-    for page in village.pages:
-        theirs = (exported / page.path).read_text("utf-8")
-        ours = shell.render(village, page)
-        assert words_in(theirs) == words_in(ours), page.url
-        assert links_of(theirs, page) == links_of(ours, page), page.url
-    assert (exported / village.files[0].path).read_bytes() == village.files[0].content
 
 
 def test_the_hook_for_one_village_gives_the_pages_of_the_page_frame(

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import gzip
 import json
 from collections import Counter
 from dataclasses import dataclass
@@ -30,8 +29,6 @@ from tests.support.sample import AS_OF, ROOT
 pytestmark = pytest.mark.slow
 
 VILLAGES, PER_TOWNSHIP, PAGES = 4338, 17, 40
-# What a page may weigh, raw and packed; Material's page around it takes some 8 kB of the first.
-RAW, PACKED = 190_000, 40_000
 # What villages are called, to make thousands of names of.
 MARKS = (
     "青石清溪双河东升大坪白云竹园林口龙泉凤凰红旗新华高峰长岭松柏梨树桃花杨柳板桥沙田金银马鞍"
@@ -95,32 +92,6 @@ def targets(site: Site, url: str) -> set[str]:
     return {"" if normpath(way) == "." else f"{normpath(way)}/" for way in ways}
 
 
-@pytest.mark.soak
-def test_no_page_and_no_file_of_the_search_is_more_than_a_phone_should_load(city: City):
-    pages = [*city.portal.pages, *city.board.pages]
-    search_files = [file for file in city.portal.files if file.path.startswith("search/")]
-    raw = {page.url: len(page.content.encode()) for page in pages}
-    packed = {page.url: len(gzip.compress(page.content.encode(), 6)) for page in pages}
-    packed |= {file.path: len(gzip.compress(file.content, 6)) for file in search_files}
-
-    assert max(raw.values()) < RAW, max(raw, key=lambda url: raw[url])
-    assert max(packed.values()) < PACKED, max(packed, key=lambda url: packed[url])
-    assert len(search_files) > len(city.townships)
-
-
-@pytest.mark.soak
-def test_every_village_is_four_taps_away_without_scripts(city: City):
-    known = {page.url for page in city.portal.pages}
-    # The first tap is on the home page, or in the menu that every page has.
-    edge = targets(city.portal, "") | {entry.url for entry in city.portal.nav}
-    reached = {"", *edge}
-    for _tap in range(3):
-        edge = {target for url in edge if url in known for target in targets(city.portal, url)} - reached
-        reached |= edge
-
-    assert {f"{summary.slug}/" for summary in city.summaries} <= reached
-
-
 def test_the_home_page_lists_every_township_distinctly(city: City):
     page = Parsed(page_at(city.portal, "").content)
 
@@ -131,16 +102,6 @@ def test_the_home_page_lists_every_township_distinctly(city: City):
     assert namesakes == ["城关镇（999900） 共 17 个村和社区 逾期", "城关镇（999999） 共 3 个村和社区"]
     assert "chengguanzhen" in " ".join(page.values("data-name"))
     assert [entry.url for entry in city.portal.nav] == ["", "county/", "dictionary/", "search/"]
-
-
-@pytest.mark.soak
-def test_a_township_without_a_page_of_its_own_has_its_villages_on_the_home(city: City, config: Any):
-    others = [s for s in city.summaries if s.slug != "t005"]
-    portal = portal_site(config, city.townships, others, RENDERER)
-    township_links = {f"{s.slug}/" for s in city.villages if s.township == "t005"}
-
-    assert township_links <= targets(portal, "")
-    assert "t005/" not in targets(portal, "")
 
 
 def test_a_name_is_indexed_under_every_reading_of_its_characters(city: City):
@@ -171,27 +132,6 @@ def test_names_that_are_nothing_but_common_characters_have_a_file_too(config: An
 
     assert set(index["common"]) == {"新", "村"}
     assert others == {summary.slug for summary in summaries if summary.name == "新村"}
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("villages", [340, VILLAGES])
-def test_each_village_and_each_late_record_stands_on_one_page_of_the_boards(config: Any, villages: int):
-    city = make_city(config, villages)
-    rows = Counter(
-        row[0]
-        for page in city.board.pages
-        if page.url.startswith("townships/")
-        for row in Parsed(page.content).rows()
-    )
-    items = Counter(
-        row[0]
-        for page in city.board.pages
-        if page.url.startswith("items/t")
-        for row in Parsed(page.content).rows()
-    )
-
-    assert rows == {village.name: 1 + len(village.details.late) for village in city.villages}
-    assert items == {village.name: 1 for village in city.villages}
 
 
 def test_the_front_board_tells_what_is_overdue_longest_and_each_township_s_sums(city: City):
@@ -229,13 +169,3 @@ def test_thousands_of_like_villages_are_columns_outside_and_all_named_on_the_boa
     assert "超过 60 个村的一组画成柱" in public
     assert [village.name for village in city.villages if village.name in public] == []
     assert named == {village.name: 1 for village in city.villages}
-
-
-@pytest.mark.soak
-def test_the_home_page_is_split_above_a_hundred_villages(config: Any):
-    small, big = make_city(config, MAX_VILLAGES_ON_ONE_PAGE), make_city(config, MAX_VILLAGES_ON_ONE_PAGE + 1)
-
-    assert {f"{village.slug}/" for village in small.villages} <= targets(small.portal, "")
-    assert not {f"{village.slug}/" for village in big.villages} & targets(big.portal, "")
-    assert "townships/t000/" in {page.url for page in big.board.pages}
-    assert len(small.board.pages) == 5

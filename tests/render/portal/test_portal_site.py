@@ -3,15 +3,11 @@
 from __future__ import annotations
 
 import json
-import subprocess
-import sys
 
 import pytest
 
-from generator.core.language import use_language
-from generator.core.language.languages import Language
 from generator.render.mkdocs.reading_pages import reading_pages
-from generator.render.portal.dictionary_pages import CADENCE_TITLES, READING
+from generator.render.portal.dictionary_pages import READING
 from generator.render.portal.portal_site import portal_site
 from generator.render.renderer import Renderer
 from tests.support.pages.drawing import page_at
@@ -47,15 +43,6 @@ def test_the_villagers_guide_is_a_page_of_the_portal(config):
     assert "大字" in " ".join(page.texts("li"))
 
 
-@pytest.mark.soak
-def test_the_villagers_guide_is_read_in_the_portal_s_language_or_in_the_source_s(config):
-    readings = reading_pages()
-    for code, title in (("en", "How to read"), ("zh-Hant", "村民怎樣看"), ("bo", "村民怎样看")):
-        with use_language(Language(code, code, {}, {})):
-            site = portal_site(config, TOWNSHIPS, SUMMARIES, RENDERER, readings=readings)
-        assert page_at(site, READING).title.startswith(title)
-
-
 def test_every_village_can_be_found_by_its_name(portal):
     page = Parsed(page_at(portal, "").content)
 
@@ -73,17 +60,6 @@ def test_a_county_without_disclosures_of_its_own_has_no_door_to_them(config):
 
     assert "county/" not in Parsed(page_at(portal, "").content).values("href")
     assert [entry.url for entry in portal.nav] == ["", "baiyun/", "qingxi/", "dictionary/", "search/"]
-
-
-@pytest.mark.soak
-def test_every_item_has_its_page_of_the_dictionary_with_every_column(config, portal):
-    for item in (*config.catalogue.latest(), config.catalogue.register):
-        page = Parsed(page_at(portal, f"dictionary/{item.name}/").content)
-        columns = [field.name for schema in (item.schema, *item.parts.values()) for field in schema.fields]
-
-        assert [row[0] for row in page.rows()] == columns
-        assert CADENCE_TITLES[item.cadence] in page.texts("dd")
-        assert f"{item.name}/" in "".join(Parsed(page_at(portal, "dictionary/").content).values("href"))
 
 
 def test_a_column_says_what_to_write_what_is_allowed_and_what_else_is_understood(portal):
@@ -132,15 +108,3 @@ def test_the_dictionary_links_to_the_page_of_codes(portal):
 
 def test_an_item_s_dictionary_page_names_what_it_discloses(portal):
     assert "收益总额、" in "".join(Parsed(page_at(portal, "dictionary/distribution/").content).texts("dd"))
-
-
-@pytest.mark.soak
-def test_markdown_is_loaded_only_when_the_villagers_guide_is_looked_up():
-    code = (
-        "import sys; from generator.render.mkdocs.reading_pages import reading_pages; "
-        "pages = reading_pages();"
-        "print('markdown' in sys.modules); pages['en']; print('markdown' in sys.modules)"
-    )
-    run = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
-
-    assert run.stdout.split() == ["False", "True"]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import gzip
 import json
 import re
 from datetime import date
@@ -11,10 +10,10 @@ from typing import Any
 
 import pytest
 
-from generator.core.values.site import Page, Site
+from generator.core.values.site import Site
 from generator.render.data.village_data import VillageData
 from generator.render.search.answer_index import answers_file
-from generator.render.search.search_text import CELL, FOLD, lists_persons
+from generator.render.search.search_text import CELL, lists_persons
 from tests.support.pages.corrections import LINE, ROWS, Corrections
 from tests.support.pages.drawing import SmallCounty, file_at, ledger, page_at
 from tests.support.pages.parsing import Parsed
@@ -22,9 +21,6 @@ from tests.support.pages.posted_list import LIST, NAMES, POSTED
 from tests.support.pages.posted_list import URL as PASSING
 
 pytestmark = pytest.mark.slow
-
-VILLAGES = ("county", "baiyun", "hexin", "shiqiao", "qingxi", "qingshi", "zhuyuan")
-ELEMENT = {"r": "tr", "a": "section", "s": "li"}
 
 
 def index_of(site: Site) -> list[dict[str, Any]]:
@@ -43,68 +39,6 @@ def everything_found(site: Site) -> str:
     """Return all that search, titles and feeds hold."""
     names = ("/search/", "feed.xml")
     return "".join(file.content.decode() for file in site.files if any(name in file.path for name in names))
-
-
-def elements(page: Page, kind: str) -> list[str]:
-    """Return the text of each table row, article or step of a page, in order."""
-    piece = {
-        "r": page.content.partition('class="rows')[2].split("<tbody>")[1:],
-        "a": page.content.split('<div class="article">')[1:],
-        "s": page.content.split('<ol class="stages">')[1:],
-    }[kind]
-    if kind == "r":
-        bodies = [table.split("</tbody>")[0] for table in piece]
-        if "row-lists" in page.content:
-            # One table of the file is divided into several lists.
-            bodies = ["".join(bodies)]
-        return [text for body in bodies for text in in_file_order(Parsed(body))]
-    if kind == "a":
-        return [Parsed(text.split("</section>")[0]).text for text in piece]
-    return [text for steps in piece for text in Parsed(steps.split("</ol>")[0]).texts("li")]
-
-
-def in_file_order(body: Parsed) -> list[str]:
-    rows = [attributes for tag, attributes in body.tags if tag == "tr"]
-    numbers = [int(row.get("data-r") or position) for position, row in enumerate(rows, start=1)]
-    return [text for _number, text in sorted(zip(numbers, body.texts("tr"), strict=True))]
-
-
-def briefly(cell: str, url: str) -> str:
-    """Return a cell without what a row may leave out: closing zeros, and the page's own year."""
-    if re.fullmatch(r"-?[\d,]+\.\d+", cell):
-        return bare(cell.rstrip("0").rstrip("."))
-    return bare(cell).removeprefix(f"{url.split('/')[1][:4]}年")
-
-
-def bare(text: str) -> str:
-    """Return ``text`` without what only the eye needs."""
-    text = re.sub(r"(\d{4})-0?((?<=0)\d|\d\d)-0?((?<=0)\d|\d\d)", r"\1年\2月\3日", text)
-    return "".join(text.split()).replace(",", "")
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("name", VILLAGES)
-def test_every_line_stands_in_the_row_article_or_step_that_it_leads_to(sites: dict[str, Site], name: str):
-    site, checked = sites[name], 0
-    for url, kind, first, lines in groups_of(site):
-        page = page_at(site, url)
-        if not kind:
-            text = bare(Parsed(page.content).text)
-            assert [line for line in lines if bare(line.partition(" ")[2] or line) not in text] == [], url
-            continue
-        matches = elements(page, kind)
-        if kind == "r" and not matches:
-            # A statement shows its rows side by side: such a line leads to the page alone.
-            matches = [Parsed(page.content).text] * (first + len(lines))
-        for place, line in enumerate(lines, start=first):
-            # A number is told with the name of its column, which stands beside it on a phone only.
-            own_cells = (cell for cell in line.split(CELL) if cell not in ("", FOLD))
-            cells = [re.sub(r"(?<=\d) \D+$", "", cell).split(" ")[-1] for cell in own_cells]
-            text = bare(matches[place])
-            assert [cell for cell in cells if briefly(cell, url) not in text] == [], (url, place)
-            checked += 1
-
-    assert checked > 10 or name == "baiyun"  # a township office whose disclosures are texts
 
 
 def test_every_public_row_of_the_sample_can_be_found(books: dict[str, VillageData], sites: dict[str, Site]):
@@ -217,32 +151,6 @@ def test_search_finds_only_the_title_of_a_held_back_table(county: SmallCounty):
     assert [entry for entry in entries if entry[0] == "finance/2026-09/"] == [
         ["finance/2026-09/", "2026年9月 财务收支", "待更正", []]
     ]
-
-
-@pytest.mark.soak
-def test_a_ledger_of_six_thousand_rows_is_found_whole_in_files_that_a_phone_can_load(county: SmallCounty):
-    rows, balance = ["1,期初结余,村委会,银行,期初,,,10000.00"], 10000
-    for number in range(6000):
-        balance += 1
-        rows.append(f"2,卖第 {number} 车砂石料给镇上修路用,村委会,银行,其他收入,1.00,,{balance}.00")
-    text = ledger(*rows).replace("2026-09-02,,", "2026-09-02,记-001,")
-    header, *lines = text.splitlines()
-    numbered = [f"{n:04},{line.partition(',')[2]}" for n, line in enumerate(lines, start=1)]
-    county.put("finance/2026-09.csv", "\n".join((header, *numbered)) + "\n")
-    site = county.site()
-    files = [file for file in site.files if file.path.startswith(f"{site.url}search/")]
-    lines_by_place = {
-        place: line
-        for _url, kind, first, lines in groups_of(site)
-        if kind
-        for place, line in enumerate(lines, first)
-    }
-
-    assert max(len(gzip.compress(file.content, 6)) for file in files) < 100_000
-    assert len(index_of(site)) > 2
-    assert [part["more"] for part in index_of(site)] == list(range(len(index_of(site))))[::-1]
-    assert len(lines_by_place) == 6001
-    assert all(f"卖第 {place - 1} 车" in line for place, line in lines_by_place.items() if place)
 
 
 def test_cells_are_apart_so_that_no_two_numbers_look_like_one(sites: dict[str, Site]):

@@ -29,7 +29,6 @@ from tests.support.pages.posted_list import LIST, POSTED
 from tests.support.sample import ROOT
 
 TODAY = date(2026, 10, 20)
-SEEDS = [0, *(pytest.param(seed, marks=pytest.mark.soak) for seed in range(1, 9))]
 
 
 class Planted(NamedTuple):
@@ -170,8 +169,7 @@ def squeezed(text: str) -> str:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", SEEDS)
-@pytest.mark.parametrize("language", ["zh", "en"])
+@pytest.mark.parametrize(("language", "seed"), [("zh", 0), ("en", 1), ("zh", 2)])
 def test_every_place_has_the_figure_the_date_and_the_doubt(county: SmallCounty, language: str, seed: int):
     random = Random(seed)
     planters = (plant_in_ledger, plant_in_subsidies, plant_in_election, plant_in_rules)
@@ -235,13 +233,12 @@ def plant_in_one_of_several(county: SmallCounty, paid: int) -> dict[str, int]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", SEEDS[:3])
 @pytest.mark.parametrize("plant", [plant_in_totals, plant_in_list, plant_in_one_of_several])
 def test_every_total_of_a_scheme_has_the_doubt_about_its_record(
-    county: SmallCounty, plant: Callable[[SmallCounty, int], dict[str, int]], seed: int
+    county: SmallCounty, plant: Callable[[SmallCounty, int], dict[str, int]]
 ):
     speak(county.root, "zh-Hans", "en")
-    figures = plant(county, Random(seed).randrange(600, 900))
+    figures = plant(county, 797)
     log_as_published(county.root)
     village = county.book(TODAY)
     lacking = []

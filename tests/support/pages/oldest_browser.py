@@ -9,8 +9,6 @@ NEWER_STYLE = re.compile(
     r"|(?<=[{;])(?:inset[a-z-]*|aspect-ratio|translate|rotate|scale|(?:margin|padding|border)-(?:inline|block)):"
     r"|justify-content:(?:start|end)"
 )
-# These may refine a plainer value; only a browser can tell whether that one is good enough.
-REFINEMENTS = re.compile(r"\b(?:min|max|clamp)\(|:anywhere|:clip\b|:balance|:focus-visible")
 NEWER_SCRIPT = re.compile(
     r"\?\.[a-zA-Z(\[]|\s(?:\?\?=?|\|\|=|&&=)\s|\(\?<[=!]|:(?:has|is|where)\("
     r"|(?<!clients)\.(?:at|allSettled|findLast|fromEntries|hasOwn|matchAll|replaceAll|replaceChildren|toSorted)\("
@@ -21,10 +19,3 @@ NEWER_SCRIPT = re.compile(
 def without_supports(css: str) -> str:
     """Return ``css`` without its @supports rules."""
     return re.sub(r"@supports[^{]*\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}", "", css)
-
-
-def aged(css: str) -> str:
-    """Return ``css`` with all that is newer misspelt, so that a new browser drops what the oldest does."""
-    for newer in (NEWER_STYLE, REFINEMENTS):
-        css = newer.sub(lambda match: re.sub("[a-z]+", "unknown", match[0]), css)
-    return css

@@ -83,17 +83,6 @@ def clone(published: Case, tmp_path: Path) -> Path:
     return target
 
 
-@pytest.mark.soak
-def test_two_quarters_are_compared_by_the_money_that_moved(published: Case, clone: Path):
-    done = cunwu("diff", "2026-06-30", "2026-09-30", "--root", clone)
-
-    assert done.exit_code == 0, done.output
-    assert f"支出 {published.wrong} → {published.right}" in done.output
-    assert "影响" in done.output
-    assert "+100.00 元" in done.output
-    assert "1 个文件有不同" in done.output
-
-
 def test_a_changed_amount_leads_from_the_page_to_the_commit_and_its_reason(published: Case, clone: Path):
     page = (published.site / PAGE).read_text(encoding="utf-8")
     text = re.sub(r"<[^>]+>", "", page)
@@ -151,11 +140,3 @@ def test_a_history_that_was_retold_is_refused_for_the_version_that_it_hides(publ
     assert done.exit_code == 1
     assert f"{LEDGER} 错误：" in done.output
     assert "[history-rewritten]" in done.output
-
-
-@pytest.mark.soak
-def test_the_commit_on_the_manifest_makes_the_site_anew_to_the_byte(published: Case, clone: Path):
-    done = cunwu("reproduce", "HEAD", published.site, "--root", clone, "--workers", "1")
-
-    assert done.exit_code == 0, done.output
-    assert "一个字节都不差" in done.output

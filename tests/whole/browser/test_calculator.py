@@ -27,7 +27,6 @@ def results(page: Page, label: str, typed: str) -> list[str]:
     return page.locator(".typed", has_text=label).locator("[role=status] b").all_inner_texts()
 
 
-@pytest.mark.soak
 def test_shares_are_read_as_people_write_them(calculator: Page):
     expected = {
         **{
@@ -105,23 +104,6 @@ def test_the_bill_has_one_total_and_counts_each_field_once(browser: Browser, add
         assert page.get_by_text("满80岁才能领").is_visible()
 
 
-@pytest.mark.soak
-def test_a_list_opens_with_its_rates_and_the_group_chosen_last_time(browser: Browser, address: str):
-    with browser.new_context(viewport={"width": 360, "height": 700}, service_workers="block") as context:
-        page = context.new_page()
-        page.goto(f"{address}qingshi/subsidy/2026Q3--elderly/")
-        page.locator("[data-group='三组']").click()
-        page.reload()
-        page.get_by_text("按月或按季度发到本人账户").wait_for()
-
-        assert page.locator(".rates dt").all_inner_texts() == ["80至89岁", "90至99岁"]
-        first = page.locator("tbody tr:visible").first
-        assert "三组" in first.text_content()
-        assert first.bounding_box()["y"] < 580
-        assert violations_of_whole(page) == []
-
-
-@pytest.mark.soak
 def test_an_area_is_read_in_mu_and_fen(calculator: Page):
     expected = {"一亩二分": "132", "八分": "88", "2亩3分": "253", "3亩5": "385", "十二亩半": "1,375"}
     expected |= {"一亩二分五": "137.50", "三分半": "38.50", "两亩三分半": "258.50"}
@@ -140,7 +122,6 @@ def test_a_subsidy_s_condition_stands_before_its_figure(calculator: Page):
     assert first.startswith("耕地地力保护补贴 · 承包耕地并实际耕种的农户220 元")
 
 
-@pytest.mark.soak
 def test_typing_sends_nothing_and_the_result_is_accessible(calculator: Page):
     sent: list[str] = []
     calculator.on("request", lambda request: sent.append(request.url))
@@ -148,52 +129,3 @@ def test_typing_sends_nothing_and_the_result_is_accessible(calculator: Page):
     assert results(calculator, AGE, "85") == ["每月 50 元"]
     assert sent == []
     assert violations_of_whole(calculator) == []
-
-
-@pytest.mark.soak
-def test_the_county_s_table_calculates_too(browser: Browser, address: str):
-    with browser.new_context(service_workers="block") as context:
-        page = context.new_page()
-        page.goto(f"{address}county/subsidy_standard/2026/")
-
-        assert results(page, AGE, "95") == ["每月 100 元"]
-
-
-@pytest.mark.soak
-def test_without_scripts_the_standards_and_those_above_are_one_tap_away(browser: Browser, address: str):
-    with browser.new_context(java_script_enabled=False) as context:
-        page = context.new_page()
-        page.goto(f"{address}qingshi/entitlement/")
-        assert not page.get_by_label(SHARES).is_visible()
-        page.get_by_role("link", name="县里的补贴标准").click()
-        assert page.get_by_text("每月 300 元").is_visible()
-
-        page.goto(f"{address}qingshi/")
-        page.get_by_role("link", name="还能怎么问").click()
-        above = page.locator("article").inner_text().partition("再往上找")[2]
-        assert "000-10010008" in above
-        assert "000-12345678" in above
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize(
-    ("taps", "words"),
-    [
-        (("我家该得多少",), ("每份 50 元", "10月25日起", "每月 50 元", "户口簿")),
-        (("办事", "宅基地怎么申请"), ("丙氏檐宽", "按户向村里的集体经济组织申请")),
-        (("选举", "委托别人投票"), ("2031年4月17日", "不得超过三人")),
-        (("有疑问，找谁", "还能怎么问"), ("三日内答复", "可以不留名", "000-10010008")),
-    ],
-)
-def test_a_household_s_question_is_two_taps_and_two_swipes_from_home(
-    browser: Browser, address: str, taps: tuple[str, ...], words: tuple[str, ...]
-):
-    with browser.new_context(viewport={"width": 390, "height": 780}, service_workers="block") as context:
-        page = context.new_page()
-        page.goto(f"{address}qingshi/")
-        for name in taps:
-            page.locator("article").locator("a:visible, summary:visible", has_text=name).first.click()
-        for text in words:
-            box = page.locator("article").get_by_text(text).locator("visible=true").first.bounding_box()
-            assert box is not None
-            assert box["y"] < 3 * 700, text

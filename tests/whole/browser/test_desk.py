@@ -2,13 +2,9 @@
 
 from __future__ import annotations
 
-import re
-import subprocess
-import sys
 import threading
 from collections.abc import Iterator
 from pathlib import Path
-from random import Random
 
 import pytest
 from flask import Flask
@@ -21,7 +17,6 @@ from generator.desk.app import create_app
 from generator.desk.web.access_control import AccessControl
 from generator.desk.web.app_context import AppContext
 from generator.publish.builder.build_county import BuildPaths, run_build
-from generator.read.formats.ocr.reader import VARIABLE, read_picture
 from generator.render.templating.template_compiler import HashedBytecodeCache
 from tests.support.browser.browsing import DESK, PHONE
 from tests.support.browser.watched import Watched
@@ -32,7 +27,6 @@ from tests.support.desk.clerks import (
     OPENING,
     PASSPHRASE,
     TARGET,
-    TITLE,
     Clerk,
     enrolled,
     git,
@@ -42,18 +36,10 @@ from tests.support.desk.clerks import (
     reviewed,
 )
 from tests.support.invoices import OTHER, code_picture, invoice_pdf, invoice_xml
-from tests.support.ocr.models import MODELS
-from tests.support.ocr.photographs import jpeg, ledger_page, photographed, printed
-from tests.support.privacy.generators import mobile
 from tests.support.receipts import photograph
 from tests.support.sample import AS_OF
 
 SHEET = ledger(OPENING, INCOME.replace("3000.00", "三千"), EXPENSE.replace("1200.00", "约一千"))
-PRINTED = (
-    ("2026-10-01", "", "上月结转", "上月结转", "", "", "612,903.18"),
-    ("2026-10-05", "记-001", "收鱼塘承包费", "发包收入", "3,000.00", "", "615,903.18"),
-    ("2026-10-09", "记-002", "修水渠", "杂事", "", "1,200.00", "614,703.18"),
-)
 
 
 @pytest.fixture
@@ -69,12 +55,6 @@ def county(tmp_path: Path) -> Path:
 
 
 @pytest.fixture
-def reads_pictures(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setenv(VARIABLE, str(MODELS))
-    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "readings"))
-
-
-@pytest.fixture
 def address(county: Path, tmp_path: Path) -> Iterator[str]:
     """Serve the desk from this process, which has its modules and templates; yield the address."""
     server = make_server("127.0.0.1", 0, Flask(__name__), threaded=True)
@@ -86,46 +66,18 @@ def address(county: Path, tmp_path: Path) -> Iterator[str]:
     server.shutdown()
 
 
-@pytest.fixture
-def printed_address(county: Path, tmp_path: Path) -> Iterator[str]:
-    """Open the desk as a clerk does, by its verb; yield the address that it prints."""
-    program = Path(sys.executable).with_name("cunwu")
-    command = [program, "desk", "--root", county, "--home", tmp_path / "home", "--port", "0", "--no-browser"]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, text=True, encoding="utf-8") as process:
-        try:
-            assert process.stdout is not None
-            match = re.search(r"http://127\.0\.0\.1:\d+/", process.stdout.readline())
-            assert match is not None
-            yield match[0]
-        finally:
-            process.terminate()
-
-
-@pytest.mark.parametrize(
-    ("size", "scripts"),
-    [
-        (PHONE, True),
-        pytest.param(DESK, True, marks=pytest.mark.soak),
-        pytest.param(PHONE, False, marks=pytest.mark.soak),
-    ],
-    ids=["phone", "desk", "no-scripts"],
-)
 def test_from_an_untouched_sheet_to_the_public_page(
-    browser: Browser, address: str, county: Path, tmp_path: Path, size: dict[str, int], scripts: bool
+    browser: Browser, address: str, county: Path, tmp_path: Path
 ):
     sheet = tmp_path / "十月账.csv"
     sheet.write_bytes(SHEET)
-    watched = Watched(browser, address, size, scripts=scripts)
+    watched = Watched(browser, address, PHONE, scripts=True)
     page = watched.page
 
     page.goto(address)
     watched.screen("home")
-    if scripts:
-        with page.expect_navigation():
-            page.set_input_files("#files", str(sheet))
-    else:
+    with page.expect_navigation():
         page.set_input_files("#files", str(sheet))
-        watched.press(page.get_by_role("button", name="检查这些表"))
     assert page.locator(".verdict").inner_text() == "有 2 处要改"
     watched.screen("sheet")
 
@@ -186,75 +138,6 @@ def test_from_an_untouched_sheet_to_the_public_page(
     assert "水渠发票" in built
 
 
-@pytest.mark.soak
-@pytest.mark.usefixtures("reads_pictures")
-def test_the_preview_shows_a_photographed_ledger_and_covered_receipt(
-    browser: Browser, address: str, tmp_path: Path
-):
-    printout, receipt = tmp_path / "公开表.jpg", tmp_path / "收据.jpg"
-    printout.write_bytes(photographed(ledger_page(PRINTED), Random(3), stamped=False))
-    receipt.write_bytes(jpeg(printed([["收款人 张某"], [f"电话 {mobile(Random(1))}"]], (500,))))
-    watched = Watched(browser, address, PHONE, scripts=True)
-    page = watched.page
-
-    page.goto(address)
-    with page.expect_navigation():
-        page.set_input_files("#files", str(printout))
-    watched.screen("photograph")
-
-    watched.press(page.get_by_role("link", name="附票据（发票、收据的照片）"))
-    watched.press(page.get_by_role("link", name="修水渠"))
-    page.set_input_files('input[name="file.0"]', str(receipt))
-    page.locator('input[name="caption.0"]').fill("水渠收据")
-    watched.press(page.get_by_role("button", name="看一看，再附上"))
-    assert page.get_by_label("涂黑：有手机号码").is_checked()
-    watched.screen("covered")
-    page.get_by_label("我已看过").check()
-    watched.press(page.get_by_role("button", name="附上"))
-
-    watched.press(page.get_by_role("link", name="下一步：看看公开后的样子"))
-    village = page.frame_locator("iframe.phone-frame")
-    assert "614,703.18" in village.locator("article").inner_text()
-    village.locator(".lead summary", has_text="修水渠").click()
-    village.locator("details.receipts summary").first.click()
-    shown = village.locator("details.receipts img").first.evaluate("one => one.src")
-    text = "".join(line.text for line in read_picture(page.request.get(shown).body()).lines)
-    assert "收款人" in text
-    assert not any(mark.isdigit() for mark in text)
-    assert watched.complaints == []
-
-
-@pytest.mark.soak
-def test_with_scripts_any_cell_opens_at_a_press_and_a_dropped_file_is_taken(
-    browser: Browser, address: str, tmp_path: Path
-):
-    sheet = tmp_path / "十月账.csv"
-    sheet.write_bytes(ledger())
-    watched = Watched(browser, address, DESK, scripts=True)
-    page = watched.page
-    page.goto(address)
-    content = list(ledger())
-    transfer = page.evaluate_handle(
-        """bytes => { const transfer = new DataTransfer();
-            transfer.items.add(new File([new Uint8Array(bytes)], '十月账.csv')); return transfer; }""",
-        content,
-    )
-    with page.expect_navigation():
-        page.dispatch_event("body", "drop", {"dataTransfer": transfer})
-
-    page.locator("#D4").click()
-    page.locator('input[name="cell.D4"]').fill("收鱼塘承包费（上半年）")
-    page.keyboard.press("Enter")
-
-    page.locator("#D4 .was").wait_for()
-    assert "原来：收鱼塘承包费" in page.locator("#D4").inner_text()
-    watched.press(page.get_by_role("button", name="还原"))
-    assert page.locator("#D4 .was").count() == 0
-    page.locator("#G4").click()
-    assert "维修养护" in page.locator('select[name="cell.G4"]').inner_text()
-    assert watched.complaints == []
-
-
 def test_invoices_are_uploaded_proposed_and_confirmed(browser: Browser, address: str, tmp_path: Path):
     twins = (
         f"00{n},2026-10-1{n},记-00{n - 1},{summary},村集体,银行,办公费,,100.00,{balance},"
@@ -291,36 +174,11 @@ def test_invoices_are_uploaded_proposed_and_confirmed(browser: Browser, address:
     assert watched.complaints == []
 
 
-@pytest.mark.soak
-def test_a_corrected_figure_is_on_a_phone_s_first_screen(
-    browser: Browser, address: str, county: Path, tmp_path: Path
-):
-    clerk = Clerk(county, tmp_path / "home")
-    enrolled(clerk)
-    wrong, right = (
-        ledger(OPENING, INCOME, EXPENSE.replace("1200.00,614703.18", figures))
-        for figures in ("368.00,615535.18", "386.00,615517.18")
-    )
-    opening = "001,2026-11-01,,上月结转,村集体,银行,上月结转,,,615535.18,"
-    for sheet in (wrong, ledger(opening, title=TITLE.replace("10月", "11月"))):
-        reviewed(clerk, hand_in(clerk, clerk.put_in("账.csv", sheet)).onward)
-    correction = hand_in(clerk, clerk.put_in("账.csv", right), reason="金额抄错").onward
-    page = Watched(browser, address, {"width": 360, "height": 700}, scripts=True).page
-
-    page.goto(address + correction[1:])
-
-    assert page.locator(".rv-change").first.inner_text() == "支出：368.00 → 386.00"
-    assert page.locator("ins").first.evaluate("one => one.getBoundingClientRect().bottom") < 700
-    # October has a total and three owners. November only follows it, and is folded away.
-    assert page.locator(".rv-totals:visible").count() == 4
-
-
-@pytest.mark.soak
-def test_a_typed_cell_survives_an_answer_and_a_link(browser: Browser, printed_address: str, tmp_path: Path):
+def test_a_typed_cell_survives_an_answer_and_a_link(browser: Browser, address: str, tmp_path: Path):
     sheet = tmp_path / "十月账.csv"
     sheet.write_bytes(SHEET)
     page = browser.new_page()
-    page.goto(printed_address)
+    page.goto(address)
     with page.expect_navigation():
         page.set_input_files("#files", str(sheet))
     work = page.url

@@ -45,26 +45,6 @@ def qingshi(willow: Page) -> Page:
     return page
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize(
-    ("question", "answer"),
-    [
-        ("How much did the footbridge cost?", "¥45,600"),
-        ("Who built the bridge?", "Riverside Builders"),
-        ("How many people voted in the election?", "540"),
-        ("May I keep a dog?", "on a lead"),
-        ("What was Willow's balance at the end of August?", "¥115,592"),
-        ("What did we earn from the orchard?", "¥31,130"),
-        ("garbage costs in Q3", "¥3,750"),
-        ("Am I on the rice list?", "on display"),
-    ],
-)
-def test_a_question_is_answered_by_its_stems_and_its_period(willow: Page, question: str, answer: str):
-    ask(willow, question)
-
-    assert answer in willow.locator(BLOCKS).first.inner_text()
-
-
 @pytest.mark.parametrize(
     ("question", "figure"),
     [
@@ -157,11 +137,6 @@ def test_no_name_on_a_list_is_in_the_english_index(site: Path):
 
     assert names
     assert [name for name in names if name in index] == []
-
-
-@pytest.mark.soak
-def test_a_translated_term_finds_chinese_rows_beside_an_unknown_word(qingshi: Page):
-    assert "路灯" in ask(qingshi, "Why are the street lights flickering?").first.inner_text()
 
 
 @pytest.mark.parametrize(

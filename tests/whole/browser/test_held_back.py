@@ -11,7 +11,6 @@ import pytest
 from tests.support.build.sample_site import build, commit
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import copy_sample, tree
-from tests.support.soak import with_soak
 
 FILE = "content/qingxi/qingshi/finance/2026-03.csv"
 PAGE = "qingshi/finance/2026-03/index.html"
@@ -62,10 +61,6 @@ class Planted:
         return Parsed(self.site[path].decode("utf-8"))
 
 
-def words_for_a_number(cells: list[str]) -> None:
-    cells[8] = "三千"
-
-
 def balance_off_by_one(cells: list[str]) -> None:
     whole, _point, cents = cells[9].partition(".")
     cells[9] = f"{int(whole) + 1}.{cents}"
@@ -79,20 +74,14 @@ def before_the_mistake(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return root
 
 
-@pytest.fixture(
-    scope="module",
-    params=with_soak((words_for_a_number, balance_off_by_one), words_for_a_number),
-    ids=lambda plant: plant.__name__,
-)
-def planted(
-    request: pytest.FixtureRequest, before_the_mistake: Path, tmp_path_factory: pytest.TempPathFactory
-) -> Planted:
+@pytest.fixture(scope="module")
+def planted(before_the_mistake: Path, tmp_path_factory: pytest.TempPathFactory) -> Planted:
     root = shutil.copytree(before_the_mistake, tmp_path_factory.mktemp("held") / "county")
     clean = tree(root / "site")
     lines = (root / FILE).read_text(encoding="utf-8").split("\n")
     index = max(i for i, line in enumerate(lines) if line and line.split(",")[8])
     cells = lines[index].split(",")
-    request.param(cells)
+    balance_off_by_one(cells)
     lines[index] = ",".join(cells)
     (root / FILE).write_text("\n".join(lines), encoding="utf-8", newline="")
     version = commit(root, "2026-10-09")

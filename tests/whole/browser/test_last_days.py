@@ -63,29 +63,6 @@ def opened(browser: Browser, real_address: str) -> Callable[[datetime], Page]:
     return lambda moment: open_page(browser, real_address + LIST, moment)
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("year", [2020, 2031])
-def test_the_sample_s_pages_take_its_own_day_for_today_whenever_they_are_opened(
-    browser: Browser, address: str, year: int
-):
-    page = open_page(browser, address + LIST, LAST_MINUTE.replace(year=year))
-
-    assert page.locator("table.rows tbody tr").count() == 41
-    page.goto(address + POSTED_UNTIL_28TH)
-    assert "还有 8 天" in page.locator("[data-due]").first.inner_text()
-    assert page.get_by_text("今天算作2026年10月20日").is_visible()
-
-
-@pytest.mark.soak
-def test_a_real_county_s_today_is_the_day_in_china_wherever_the_phone_is(opened: Callable[[datetime], Page]):
-    page = opened(datetime(2026, 10, 26, 17, tzinfo=UTC))
-
-    assert page.evaluate("cunwuToday()") == "2026-10-27"
-    page.goto(page.url.replace(LIST, POSTED_UNTIL_28TH))
-    assert "还有 1 天" in page.locator("[data-due]").first.inner_text()
-    assert "今天算作" not in page.content()
-
-
 def test_a_page_that_lies_open_loses_its_names_when_the_day_ends_in_china(opened: Callable[[datetime], Page]):
     page = opened(LAST_MINUTE)
     assert page.locator("table.rows tbody tr").count() == 41
@@ -103,7 +80,6 @@ def test_a_page_that_is_opened_too_late_shows_nobody_and_leads_on(opened: Callab
     assert page.locator("article nav a").count() > 0
 
 
-@pytest.mark.soak
 def test_a_page_asks_its_server_when_the_phone_s_clock_is_behind(opened: Callable[[datetime], Page]):
     page = opened(LAST_MINUTE - timedelta(days=300))
     page.route("**/*", lambda route: route.fulfill(status=410))

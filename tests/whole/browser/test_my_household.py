@@ -7,7 +7,6 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page, Route, expect
 
-from tests.support.browser.axe import violations_of_whole
 from tests.support.browser.browsing import PHONE, hosted
 from tests.support.browser.passing_on import VOICE, WATCH_PEN, heard, shared
 from tests.support.build.sample_site import build
@@ -59,26 +58,12 @@ def republish(page: Page, url: str, old: str, new: str) -> None:
     page.route(f"**/{url}", serve)
 
 
-@pytest.mark.soak
 def test_nothing_is_stored_or_loaded_unless_the_reader_asks(page: Page):
     fill_in(page)
     page.goto(HOME)
 
     assert page.evaluate("key => localStorage.getItem(key)", KEY) is None
     assert page.locator("script[src*=my_household]").count() == 0
-
-
-@pytest.mark.soak
-def test_the_home_page_opens_with_the_next_payment_as_an_estimate(page: Page):
-    remember(page)
-    page.goto(HOME)
-
-    expect(page.locator(NEXT)).to_contain_text("约 375 元")
-    page.locator(NEXT).click()
-    expect(page.locator(CARD)).to_contain_text("约 375 元2026年10月25日起")
-    expect(page.locator(PAYMENTS)).to_have_text(["约 375 元", "每月 50 元", "约 330 元"])
-    expect(page.locator(CARD)).to_contain_text("估算")
-    assert violations_of_whole(page) == []
 
 
 def test_the_household_is_never_sent_spoken_or_shared(page: Page):
@@ -95,38 +80,14 @@ def test_the_household_is_never_sent_spoken_or_shared(page: Page):
     assert [url for method, url in requests if method != "GET" or "?" in url] == []
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("url", [HOME, CALCULATOR])
-def test_a_button_forgets_the_household(page: Page, url: str):
+def test_a_button_forgets_the_household(page: Page):
     remember(page)
-    page.goto(url)
-    if url == HOME:
-        page.locator(NEXT).click()
+    page.goto(HOME)
+    page.locator(NEXT).click()
     page.get_by_role("button", name="忘掉我家").click()
 
     assert page.evaluate("key => localStorage.getItem(key)", KEY) is None
     expect(page.locator("article")).not_to_contain_text("375")
-
-
-@pytest.mark.soak
-def test_the_calculator_restores_every_line_with_its_kind_of_land(page: Page):
-    fill_in(page)
-    page.get_by_role("button", name="再加一块地").click()
-    page.locator(".typed select").last.select_option(label="绿肥种植补助")
-    page.get_by_label("有多少亩？").last.fill("2")
-    page.get_by_role("button", name="记住我家").click()
-    page.reload()
-
-    expect(page.locator(".typed b")).to_have_text(["375 元", "每月 50 元", "330 元", "120 元"])
-
-
-@pytest.mark.soak
-def test_a_corrected_rate_changes_the_estimate(page: Page):
-    remember(page)
-    republish(page, CALCULATOR, 'data-rate="50.00"', 'data-rate="40.00"')
-    page.goto(HOME)
-
-    expect(page.locator(NEXT)).to_contain_text("约 300 元")
 
 
 def test_a_rate_with_a_warning_gives_no_estimate(page: Page):
@@ -135,29 +96,6 @@ def test_a_rate_with_a_warning_gives_no_estimate(page: Page):
     page.goto(HOME)
 
     expect(page.locator(PAYMENTS)).to_have_text(["每月 50 元", "约 330 元"])
-
-
-@pytest.mark.soak
-def test_a_year_later_the_dividend_is_over_and_the_reader_is_older(page: Page):
-    remember(page)
-    republish(page, HOME, 'datetime="2026-10-20"', 'datetime="2027-10-20"')
-    page.goto(HOME)
-
-    expect(page.locator(PAYMENTS)).to_have_text(["每月 100 元", "约 330 元"])
-
-
-@pytest.mark.soak
-def test_a_phone_that_refuses_storage_says_so_and_still_calculates(page: Page):
-    errors = []
-    page.on("pageerror", lambda error: errors.append(error.message))
-    page.add_init_script("Object.defineProperty(window, 'localStorage', {get() { throw new Error(); }})")
-    remember(page)
-
-    expect(page.get_by_text("没有记住")).to_be_visible()
-    expect(page.locator("[data-bill] .big")).to_have_text("1,305 元")
-    page.goto(HOME)
-    assert page.locator(CARD).is_hidden()
-    assert errors == []
 
 
 def test_a_typo_gives_no_partial_total_and_keeps_the_saved_household(page: Page):

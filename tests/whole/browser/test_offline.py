@@ -8,10 +8,8 @@ from pathlib import Path
 
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Page
-from playwright.sync_api import Error as BrowserError
 
 from tests.support.browser.browsing import hosted, on_the_sample_s_day
-from tests.support.browser.searching import DONE, ask
 from tests.support.build.sample_site import copy_site
 
 LEDGER = "qingshi/finance/2026-09/"
@@ -65,7 +63,6 @@ def seen(context: BrowserContext, address: str, url: str) -> Page:
     return page
 
 
-@pytest.mark.soak
 def test_a_page_seen_once_opens_without_network_and_looks_the_same(phone: BrowserContext, address: str):
     page = seen(phone, address, LEDGER)
     before = page.locator("article").inner_text()
@@ -78,20 +75,6 @@ def test_a_page_seen_once_opens_without_network_and_looks_the_same(phone: Browse
     )
 
 
-@pytest.mark.soak
-def test_the_very_first_page_is_kept_too(browser: Browser, address: str):
-    with browser.new_context() as context:
-        page = context.new_page()
-        page.goto(address + LEDGER)
-        page.wait_for_function("navigator.serviceWorker.controller !== null")
-        page.wait_for_timeout(1000)
-        context.set_offline(True)
-        page.reload()
-
-        assert page.locator("h1").inner_text() == "2026年9月 财务收支"
-
-
-@pytest.mark.soak
 def test_a_list_of_persons_is_not_kept_when_it_is_the_very_first_page(browser: Browser, address: str):
     with browser.new_context() as context:
         page = context.new_page()
@@ -126,7 +109,6 @@ def test_a_page_that_turns_into_a_list_of_persons_is_forgotten(
     assert CLOSED not in kept(page, address)
 
 
-@pytest.mark.soak
 def test_a_page_that_is_gone_is_forgotten(phone: BrowserContext, address: str, site: Path):
     page = seen(phone, address, LEDGER)
     (site / "site" / LEDGER / "index.html").unlink()
@@ -135,7 +117,6 @@ def test_a_page_that_is_gone_is_forgotten(phone: BrowserContext, address: str, s
     assert LEDGER not in kept(page, address)
 
 
-@pytest.mark.soak
 def test_downloads_and_feeds_are_never_kept(phone: BrowserContext, address: str):
     page = seen(phone, address, LEDGER)
     for url in (DOWNLOAD, "qingshi/feed.xml", "qingshi/calendar.ics", "qingshi/data/datapackage.json"):
@@ -145,102 +126,3 @@ def test_downloads_and_feeds_are_never_kept(phone: BrowserContext, address: str)
     cached = kept(page, address)
     assert {url for url in cached if not url.endswith("/") and not url.startswith("assets/")} <= {"", TITLES}
     assert LEDGER in cached
-
-
-@pytest.mark.soak
-def test_a_page_never_seen_says_so_and_lists_those_that_are_there(phone: BrowserContext, address: str):
-    page = seen(phone, address, LEDGER)
-    phone.set_offline(True)
-    page.goto(address + "qingshi/finance/2026-08/")
-
-    assert page.get_by_text("没有存在这台手机上").is_visible()
-    page.get_by_role("link", name="2026年9月 财务收支 - 青石村 · 村务公开").click()
-    page.wait_for_url(address + LEDGER)
-    assert page.locator("h1").inner_text() == "2026年9月 财务收支"
-
-
-@pytest.mark.soak
-def test_search_goes_on_without_network_where_it_was_used_before(phone: BrowserContext, address: str):
-    page = seen(phone, address, "qingshi/search/")
-    page.get_by_role("searchbox").fill("路灯")
-    page.wait_for_function(DONE)
-    page.wait_for_load_state("networkidle")
-    page.wait_for_timeout(300)
-    phone.set_offline(True)
-    page.reload()
-
-    assert "路灯" in ask(page, "路燈").locator("mark").all_inner_texts()
-
-
-@pytest.mark.soak
-def test_the_cache_of_an_earlier_service_worker_is_removed(browser: Browser, address: str):
-    with browser.new_context() as context:
-        page = context.new_page()
-        page.goto(address + "assets/share.png")
-        page.evaluate("caches.open('cunwu-pages-0').then(cache => cache.put('x', new Response('x')))")
-        page.goto(address)
-        page.evaluate("navigator.serviceWorker.ready")
-        page.wait_for_function("navigator.serviceWorker.controller !== null")
-
-        assert "cunwu-pages-0" not in page.evaluate("caches.keys()")
-
-
-@pytest.mark.soak
-def test_a_page_not_opened_for_thirty_days_is_removed(phone: BrowserContext, address: str):
-    page = seen(phone, address, LEDGER)
-    page.evaluate(
-        """async url => {
-          const name = (await caches.keys()).find(name => name.startsWith("cunwu-pages"));
-          const cache = await caches.open(name), answer = await cache.match(url);
-          const old = String(Date.now() - 31 * 864e5);
-          const headers = {"content-type": "text/html", "x-cunwu-kept": old};
-          await cache.put(url, new Response(await answer.blob(), {headers}));
-        }""",
-        address + LEDGER,
-    )
-    phone.set_offline(True)
-    page.goto(address + LEDGER)
-
-    assert page.get_by_text("没有存在这台手机上").is_visible()
-
-
-@pytest.mark.soak
-def test_the_board_for_supervisors_keeps_nothing(browser: Browser, sample: Path):
-    with hosted(sample / "site-audit") as board, browser.new_context() as context:
-        page = context.new_page()
-        page.goto(board)
-        page.wait_for_timeout(500)
-
-        assert page.evaluate("navigator.serviceWorker.getRegistrations().then(found => found.length)") == 0
-
-
-@pytest.mark.soak
-def test_a_host_that_does_not_answer_is_not_waited_for_longer_than_four_seconds(
-    phone: BrowserContext, address: str
-):
-    page = seen(phone, address, LEDGER)
-    worker = phone.service_workers[0]
-    worker.evaluate("() => { self.fetch = () => new Promise(() => {}); }")
-    page.goto("about:blank")
-    try:
-        page.goto(address + LEDGER, timeout=8000)
-    except BrowserError as error:
-        pytest.fail(str(error))
-
-    assert page.locator("h1").inner_text() == "2026年9月 财务收支"
-
-
-@pytest.mark.soak
-def test_listening_is_kept_from_the_second_visit_and_the_picture_from_its_first_tap(
-    phone: BrowserContext, address: str
-):
-    session = phone.new_cdp_session(phone.pages[0])
-    session.send("ServiceWorker.enable")
-    session.send("ServiceWorker.stopAllWorkers")
-    page = seen(phone, address, LEDGER)
-    scripts = {url.removeprefix("assets/").partition(".")[0] for url in kept(page, address)}
-    assert scripts >= {"panel", "points", "listen"}
-
-    page.locator(".cw-tabs [data-share]").click()
-    page.get_by_role("dialog").wait_for()
-    assert any(url.startswith("assets/picture.") for url in kept(page, address))

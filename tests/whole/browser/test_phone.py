@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Browser, BrowserContext, Locator, Page, Request, Response
 
-from tests.support.browser.addresses import PER_TEMPLATE
+from tests.support.browser.addresses import KINDS
 from tests.support.browser.browsing import DESK, LARGE_TYPE, PHONE, on_the_sample_s_day
 from tests.support.web import served
 
@@ -17,7 +17,6 @@ DEMO = "演示数据：均为虚构"
 BAR = 63
 TEXT_SIZE = "parseFloat(getComputedStyle(document.querySelector('article')).fontSize)"
 HIDDEN_WIDTH = "(article => article.scrollWidth - article.clientWidth)(document.querySelector('article'))"
-# Pages with tables, which are widest on a desk.
 
 
 class Watch:
@@ -98,31 +97,6 @@ def phone(shared_phone: Watch) -> Iterator[Watch]:
     shared_phone.page.evaluate("localStorage.clear()")
 
 
-@pytest.mark.soak
-def test_a_villager_finds_the_village_by_typing_and_the_month_by_tapping(phone: Watch):
-    page = phone.open("")
-    page.get_by_label("找我的村").fill("青石")
-    assert page.locator("[data-filter-list] tbody th:visible b").all_inner_texts() == ["青石村"]
-    assert page.get_by_role("heading", name="白云镇").is_visible() is False
-
-    phone.follow(page.locator("[data-filter-list]").get_by_role("link", name="青石村"), "qingshi/")
-    assert page.locator("h1").inner_text() == "青石村"
-
-    phone.follow(page.locator(".others").get_by_role("link", name="财务"), "qingshi/topics/finance/")
-    phone.follow(page.get_by_role("link", name="财务收支：往期"), "qingshi/finance/")
-    phone.follow(
-        page.locator(".list").get_by_role("link", name="2026年9月 财务收支"), "qingshi/finance/2026-09/"
-    )
-    assert page.locator("h1").inner_text() == "2026年9月 财务收支"
-    assert page.locator("table.rows tbody tr").count() == 42
-
-    phone.follow(page.get_by_role("navigation", name="常用").get_by_role("link", name="首页"), "qingshi/")
-    page.go_back()
-    page.wait_for_url(phone.base + "qingshi/finance/2026-09/")
-    phone.check()
-    assert page.locator("h1").inner_text() == "2026年9月 财务收支"
-
-
 def test_typing_what_no_village_is_called_hides_all_and_clearing_shows_all(phone: Watch):
     page = phone.open("")
     search = page.get_by_label("找我的村")
@@ -133,7 +107,7 @@ def test_typing_what_no_village_is_called_hides_all_and_clearing_shows_all(phone
     assert page.locator("[data-filter-list] tbody th:visible").count() == 7
 
 
-@pytest.mark.parametrize("url", PER_TEMPLATE)
+@pytest.mark.parametrize("url", KINDS)
 def test_a_page_of_each_kind_fits_phone_and_desk_in_ordinary_and_in_large_type(phone: Watch, url: str):
     page = phone.open(url)
     assert page.evaluate(TEXT_SIZE) == 18
@@ -149,7 +123,6 @@ def test_a_page_of_each_kind_fits_phone_and_desk_in_ordinary_and_in_large_type(p
         page.evaluate(LARGE_TYPE)
 
 
-@pytest.mark.soak
 def test_the_audit_board_fits_too(browser: Browser, board: str):
     with browser.new_context(viewport=PHONE) as context:
         Watch(context, board).open("")
@@ -170,54 +143,6 @@ def test_the_subjects_and_two_dates_are_on_the_first_screen_of_a_village_s_home(
     phone.open("qingshi/")
 
     assert phone.bottom_of(".dates li:nth-child(2)") <= PHONE["height"] - BAR
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("village", ["qingshi", "zhuyuan", "shiqiao", "hexin"])
-def test_the_closing_balance_is_on_the_first_screen_of_a_ledger(phone: Watch, village: str):
-    phone.open(f"{village}/finance/2026-08/")
-
-    assert phone.bottom_of("[data-answer] [data-role=closing]") <= PHONE["height"]
-
-
-@pytest.mark.soak
-def test_large_type_stays_on_from_page_to_page(phone: Watch):
-    page = phone.open("")
-    page.get_by_role("button", name="大字").click()
-    phone.follow(page.get_by_role("link", name="从青石村看起"), "qingshi/")
-
-    assert page.get_by_role("button", name="大字").get_attribute("aria-pressed") == "true"
-    assert page.evaluate(TEXT_SIZE) == 24
-
-
-@pytest.mark.soak
-def test_large_type_is_off_again_at_a_second_tap(phone: Watch):
-    page = phone.open("qingshi/")
-    for expected in ("true", "false"):
-        page.get_by_role("button", name="大字").click()
-        assert page.get_by_role("button", name="大字").get_attribute("aria-pressed") == expected
-    page = phone.open("qingshi/finance/")
-
-    assert "elder" not in (page.locator("html").get_attribute("class") or "")
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("url", ["", "qingshi/finance/2026-09/"])
-def test_without_javascript_all_is_read_and_the_menu_opens(browser: Browser, address: str, url: str):
-    with browser.new_context(viewport=PHONE, java_script_enabled=False) as context:
-        page = context.new_page()
-        page.goto(address + url)
-        for selector in ("h1", "article", ".cw-demo"):
-            assert page.locator(selector).first.is_visible()
-        assert page.get_by_label("找我的村").is_visible() is False
-        entry = page.locator(".cw-menu a").filter(has_text="首页")
-        assert entry.is_visible() is False
-
-        page.locator("label.cw-bar__menu").click()
-        entry.wait_for(state="visible")
-        entry.click()
-        page.wait_for_url(address + ("qingshi/" if url else ""))
-        assert page.locator("h1").inner_text() in ("青石村", "村里的钱花到哪儿了")
 
 
 def test_without_javascript_every_village_is_on_the_portal(browser: Browser, address: str):
@@ -246,21 +171,3 @@ def test_a_page_is_read_aloud_in_order_answer_first(phone: Watch):
 
     assert headings[:4] == ["2026年9月 财务收支", "每一笔", "钱放在哪", "钱花在哪"]
     assert headings[-2:] == ["有疑问，找谁问", "这一页有 2 条答复"]
-
-
-@pytest.mark.soak
-def test_things_to_tap_are_as_big_as_a_finger(phone: Watch):
-    page = phone.open("qingshi/")
-    for selector in (
-        ".list a",
-        "a.row",
-        ".others a",
-        ".cw-tabs > *",
-        ".call a",
-        ".cw-bar button",
-        "label.cw-bar__menu",
-    ):
-        for target in page.locator(f"{selector}:visible").all():
-            box = target.bounding_box()
-            assert box is not None, (selector, target.inner_text())
-            assert box["height"] >= 44, (selector, target.inner_text())

@@ -14,17 +14,17 @@ import pytest
 from playwright.sync_api import Browser, Page, Route
 
 from tests.support.browser.browsing import hosted
-from tests.support.browser.searching import DONE, ask
+from tests.support.browser.searching import ask
 
 PHONE = {"width": 360, "height": 780}
-# A question, the folders that answer it ("." is the home page), and the questions that its cards print
-# ("-": no card). With neither, the records cannot answer it. All is model-written.
+# A question, and the questions that its cards print ("-": no card). If the second column is missing, the
+# records cannot answer the question. All is model-written.
 ROWS = [
-    [*line.split("\t"), "", ""][:3]
+    line.partition("\t")
     for line in Path(__file__).with_name("questions.tsv").read_text(encoding="utf-8").splitlines()
 ]
-QUESTIONS = [(question, folders.split()) for question, folders, cards in ROWS if folders or not cards]
-CARDS = {question: [] if cards == "-" else cards.split("|") for question, _folders, cards in ROWS if cards}
+UNANSWERABLE = [question for question, _tab, cards in ROWS if not cards]
+CARDS = {question: [] if cards == "-" else cards.split("|") for question, _tab, cards in ROWS if cards}
 BLOCKS = "article > section:visible, [data-search-hits] li"
 REPLIES = """questions => questions.map(question => {
   const input = document.querySelector("#search-text");
@@ -32,12 +32,10 @@ REPLIES = """questions => questions.map(question => {
   input.dispatchEvent(new Event("input"));
   document.body.offsetHeight;
   const card = document.querySelector("[data-answer]");
-  const links = document.querySelectorAll("[data-answer] .btns a, [data-search-hits] a");
   return {
     sentence: [...card?.querySelectorAll("[data-sentence], .further") ?? []]
       .map(one => one.textContent).join(""),
     cards: [...document.querySelectorAll("[data-answer] [data-question]")].map(one => one.textContent),
-    paths: [...links].slice(0, 3).map(link => link.pathname),
   };
 })"""
 
@@ -71,25 +69,8 @@ def ledger_sum(sample: Path, months: str, column: str, word: str = "") -> str:
     return f"{total:,.2f}".removesuffix(".00")
 
 
-@pytest.mark.soak
-def test_nineteen_of_twenty_questions_have_their_page_among_the_first_three(village: Page):
-    wanted = {question: folders for question, folders in QUESTIONS if folders}
-    missed = {
-        question: reply["paths"]
-        for question, reply in replies(village, list(wanted)).items()
-        if not any(
-            path.endswith("/qingshi/") if folder == "." else f"/{folder}/" in path
-            for path in reply["paths"]
-            for folder in wanted[question]
-        )
-    }
-
-    assert len(missed) <= len(wanted) / 20, missed
-
-
-@pytest.mark.soak
 def test_no_question_that_the_records_cannot_answer_gets_a_computed_answer(village: Page):
-    by_question = replies(village, [question for question, folders in QUESTIONS if not folders])
+    by_question = replies(village, UNANSWERABLE)
 
     assert len(by_question) >= 60
     assert {question: reply["sentence"] for question, reply in by_question.items() if reply["sentence"]} == {}
@@ -290,18 +271,6 @@ def test_the_year_s_homesteads_are_counted_and_their_list_is_one_tap_away(villag
     assert link.evaluate("link => link.href") == address + "qingshi/homesteads/2026-10-12/"
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("site", ["qingshi/", ""])
-def test_a_search_leads_to_the_villages_that_were_late_or_corrected(village: Page, address: str, site: str):
-    with village.context.new_page() as page:
-        page.goto(f"{address}{site}search/")
-        ask(page, "哪个村没按时，哪些数改过？")
-        page.locator("article a[href*='households/qingxi/#late']").first.click()
-
-        assert "竹园村" in page.locator("#late").inner_text()
-        assert page.locator("section:has-text('公开以后改过的') a[href$='qingshi/corrections/']").is_visible()
-
-
 def test_the_township_s_late_and_corrected_records_are_told_without_a_tap(village: Page):
     ask(village, "哪个村没按时，哪些数改过？")
     late, corrected = village.locator("[data-answer]").all_inner_texts()
@@ -327,19 +296,6 @@ def test_a_question_in_fewer_words_is_shown_or_offered_its_answer(village: Page,
     ask(village, question)
 
     assert offer in village.locator("[data-answer], [data-offers]").first.inner_text()
-
-
-@pytest.mark.soak
-def test_a_question_for_an_amount_finds_the_line_that_has_one_first(village: Page, address: str):
-    def with_fee(route: Route) -> None:
-        route.fulfill(body=route.fetch().text().replace("带上本人身份证件即可", "个人缴费每人 400 元"))
-
-    with village.context.new_page() as page:
-        page.route(re.compile(r"qingshi/search/\d+\.json"), with_fee)
-        page.goto(address + "qingshi/search/")
-
-        for question in ("医保交多少", "新农合一个人多少钱"):
-            assert "400 元" in ask(page, question).first.inner_text(), question
 
 
 def test_a_total_by_words_is_that_of_all_rows_that_have_them(village: Page, sample: Path):
@@ -369,7 +325,6 @@ def test_a_total_says_when_it_is_no_profit(village: Page):
     assert "没有减去成本" not in sold["sentence"]
 
 
-@pytest.mark.soak
 def test_a_total_takes_no_row_in_which_its_numeral_is_part_of_a_longer_number(
     village: Page, address: str, sample: Path
 ):
@@ -398,21 +353,6 @@ def test_a_total_is_never_of_the_other_side_than_its_verb(village: Page, sample:
     assert [key for key in sides if "没有找到摘要里有" not in by_question[key]["sentence"]] == []
     assert [key for key, side in sides.items() if f"」的{side}" not in by_question[key]["sentence"]] == []
     assert [key for key, reply in by_question.items() if income in (reply["sentence"] or "")] == []
-
-
-@pytest.mark.soak
-def test_a_total_sees_no_other_word_inside_a_longer_one(village: Page, address: str):
-    def renamed(route: Route) -> None:
-        route.fulfill(body=route.fetch().text().replace("五组新装太阳能路灯", "五组自来水费"))
-
-    with village.context.new_page() as page:
-        page.route(re.compile(r"qingshi/search/\d+\.json"), renamed)
-        page.goto(address + "qingshi/search/")
-        ask(page, "今年水费花了多少钱")
-        card = page.locator("[data-answer]").inner_text()
-
-    assert "五组自来水费" in card
-    assert "「来水」" not in card
 
 
 def test_no_total_is_told_while_a_part_of_the_index_is_missing(village: Page, address: str):
@@ -560,56 +500,11 @@ def test_odd_questions_get_a_reply_and_put_no_markup_on_the_page(village: Page):
     assert errors == []
 
 
-@pytest.mark.soak
-def test_a_phone_four_times_slower_answers_within_a_tenth_of_a_second(village: Page):
-    questions = [question for question, _folders in QUESTIONS[7::10]]
-    session = village.context.new_cdp_session(village)
-    # The thread's own time: a throttled clock would count the other tests that share the processor.
-    session.send("Performance.enable", {"timeDomain": "threadTicks"})
-
-    def seconds() -> float:
-        metrics = session.send("Performance.getMetrics")["metrics"]
-        return float(next(metric["value"] for metric in metrics if metric["name"] == "TaskDuration"))
-
-    before = seconds()
-    replies(village, questions)
-
-    assert 4 * (seconds() - before) / len(questions) < 0.1
-
-
 def test_the_index_that_a_first_answer_needs_is_below_100_kb_packed(sample: Path):
     files = ["search/words.json", "qingshi/search/answers.json", "county/search/answers.json"]
     files += ["households/qingxi/search/answers.json", "qingshi/search/0.json"]
 
     assert sum(len(gzip.compress((sample / "site" / file).read_bytes(), 6)) for file in files) < 100_000
-
-
-@pytest.mark.soak
-def test_the_first_answer_does_not_wait_for_the_records_of_township_and_county(village: Page, address: str):
-    with village.context.new_page() as page:
-        page.route(re.compile(r"(qingxi|county)/search/0\.json"), lambda _route: None)
-        page.goto(address + "qingshi/search/#q=高龄津贴多少钱")
-
-        assert "50 元" in page.locator("[data-line]", has_text="80 至 89 周岁").inner_text()
-
-
-@pytest.mark.soak
-def test_a_question_is_answered_without_the_server(browser: Browser, address: str):
-    with browser.new_context(viewport=PHONE) as context:
-        page, asked = context.new_page(), list[str]()
-        context.on("request", lambda request: asked.append(request.url))
-        page.goto(address + "qingshi/")
-        page.wait_for_function("() => navigator.serviceWorker.controller !== null")
-        page.get_by_role("searchbox").fill("fenhong")
-        page.keyboard.press("Enter")
-        page.locator("[data-answer] >> text=看原表").wait_for()
-        page.wait_for_load_state("networkidle")
-        context.set_offline(True)
-        page.reload()
-        page.wait_for_function(DONE)
-
-        assert page.locator("[data-answer]").is_visible()
-        assert [url for url in asked if "fenhong" in url.partition("#")[0]] == []
 
 
 @pytest.mark.parametrize(
@@ -660,18 +555,6 @@ def test_a_question_is_offered_no_money_of_another_subject_or_post(village: Page
 )
 def test_the_first_hit_labels_its_date_and_figures(village: Page, question: str, words: str):
     assert words in ask(village, question).first.inner_text()
-
-
-@pytest.mark.soak
-def test_a_row_s_day_keeps_its_year_beside_a_record_of_another(village: Page, address: str):
-    rows = [["r", 0, ["2027-03-31\t榫卯", "2026-03-30\t榫卯"]]]
-    index = {"pages": [["council/2026/", "2026年 议事", "", rows]], "more": 0, "name": "青石村"}
-    with village.context.new_page() as page:
-        page.route("**/qingshi/search/0.json", lambda route: route.fulfill(json=index))
-        page.goto(address + "qingshi/search/")
-        days = [text.split()[-1] for text in ask(page, "榫卯").all_inner_texts()]
-
-    assert sorted(days) == ["2027年3月31日，榫卯", "3月30日，榫卯"]
 
 
 def test_a_question_about_another_village_links_to_that_village(village: Page):

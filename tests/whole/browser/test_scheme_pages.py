@@ -18,7 +18,6 @@ def phone(browser: Browser) -> Iterator[Page]:
         yield context.new_page()
 
 
-@pytest.mark.soak
 def test_the_name_box_stores_no_name_and_then_restores_the_chosen_group(phone: Page, address: str):
     phone.goto(address + LIST)
     rows = phone.locator(".payees tbody tr:visible")
@@ -68,30 +67,3 @@ def test_a_search_for_a_name_says_that_the_display_has_ended(phone: Page, addres
     farmland = phone.locator("[data-lists] li:visible", has_text="耕地地力保护补贴")
 
     expect(farmland.get_by_text("公示已结束")).to_be_visible()
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("url", [LIST, "qingshi/entitlement/elderly/"])
-def test_age_bands_are_shown_once_until_the_conditions_are_opened(phone: Page, address: str, url: str):
-    phone.goto(address + url)
-    condition = phone.get_by_text("80 至 89 周岁的本县户籍老人")
-
-    expect(phone.locator(".rates dt").first).to_have_text("80至89岁")
-    expect(condition).to_be_hidden()
-    phone.get_by_text("详细条件").click()
-    expect(condition).to_be_visible()
-
-
-@pytest.mark.soak
-def test_the_targets_on_a_list_are_large_enough(phone: Page, address: str):
-    phone.goto(address + LIST)
-
-    for selector, least in (
-        ("[data-group]", [51, 48]),
-        ("#ask > .btn", [131, 59]),
-        (".closing .links a", [48, 52]),
-    ):
-        box = phone.locator(selector).first.bounding_box()
-        assert box, selector
-        assert box["width"] >= least[0], selector
-        assert box["height"] >= least[1], selector

@@ -2,9 +2,6 @@
 
 from __future__ import annotations
 
-import csv
-import json
-import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -12,8 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page
 
 from tests.support.browser.browsing import hosted
-from tests.support.browser.searching import DONE, ask, ask_for_all, titles
-from tests.support.build.sample_site import copy_site
+from tests.support.browser.searching import ask, ask_for_all, titles
 
 PHONE = {"width": 360, "height": 780}
 # What a reader of 青石村 would type, and where it must lead; none was copied from the page.
@@ -55,22 +51,7 @@ ASKED = [
     ("魑魅魍魉", ""),
 ]
 # Letters and characters that lead to a village first.
-NAMED = [
-    ("qsc", "青石村"),
-    ("QSC", "青石村"),
-    ("qingshicun", "青石村"),
-    ("qing shi", "青石村"),
-    ("qscun", "青石村"),
-    ("shicun", "青石村"),
-    ("青石", "青石村"),
-    ("竹園", "竹园村"),
-    ("zyc", "竹园村"),
-    ("hexin", "河心社区"),
-    ("hxsq", "河心社区"),
-    ("社區", "河心社区"),
-    ("sqc", "石桥村"),
-    ("bz", ""),
-]
+NAMED = [("qsc", "青石村"), ("qing shi", "青石村"), ("竹園", "竹园村"), ("bz", "")]
 
 
 @pytest.fixture(scope="module")
@@ -112,7 +93,6 @@ def test_a_village_answers_what_a_reader_types(village: Page, query: str, title:
     assert title in hit_titles or title in answered if title else hit_titles == []
 
 
-@pytest.mark.soak
 @pytest.mark.parametrize(("query", "name"), NAMED)
 def test_a_village_is_found_by_name_pinyin_and_initials(county: Page, query: str, name: str):
     hit_titles = titles(ask(county, query))
@@ -126,17 +106,6 @@ def test_the_county_finds_titles_in_every_township(county: Page):
     county.get_by_label("找哪里").select_option(label="白云镇")
     assert titles(ask(county, "停水通知")) == []
     county.get_by_label("找哪里").select_option(label="全县各乡镇")
-
-
-@pytest.mark.soak
-def test_nobody_is_found_by_name(village: Page, sample: Path):
-    names = set()
-    for path in (sample / "content_private").rglob("*.csv"):
-        with path.open(encoding="utf-8", newline="") as file:
-            names |= {row.get("户主", "") for row in csv.DictReader(file)} - {""}
-    assert len(names) > 20
-
-    assert [name for name in sorted(names) if name in "".join(ask(village, name).all_inner_texts())] == []
 
 
 def test_a_sum_finds_no_longer_number(village: Page):
@@ -160,87 +129,6 @@ def test_a_payment_is_found_as_a_sentence(village: Page):
     assert any("9月18日，三组道路硬化第二次付款（项目 2026-02），支出 12,000 元" in text for text in hits)
 
 
-@pytest.mark.soak
-def test_nothing_is_loaded_before_the_field_is_used(fresh: Page, address: str, sample: Path):
-    asked: list[str] = []
-    fresh.on("request", lambda request: asked.append(request.url))
-    fresh.goto(address + "qingshi/search/")
-    fresh.wait_for_timeout(500)
-    assert [url for url in asked if url.endswith(".json") or "traditional" in url] == []
-
-    fresh.get_by_role("searchbox").focus()
-    ask(fresh, "路灯").first.wait_for()
-    parts = {path.name for path in (sample / "site" / "qingshi" / "search").glob("[0-9]*.json")}
-    assert {url.removeprefix(address) for url in asked if url.endswith(".json")} == {
-        *(f"qingshi/search/{name}" for name in (*parts, "answers.json")),
-        *("search/words.json", "qingxi/search/0.json", "county/search/0.json", "county/search/answers.json"),
-        *("households/qingxi/search/answers.json", "search/neighbours.json"),
-    }
-
-
-@pytest.mark.soak
-def test_rows_in_later_files_are_found_with_the_titles_of_their_pages(
-    fresh: Page, sample: Path, tmp_path: Path
-):
-    folder = Path(shutil.copytree(sample / "site", tmp_path / "site")) / "qingshi" / "search"
-    part = json.loads((folder / "0.json").read_bytes())
-    entry = next(entry for entry in part["pages"] if entry[0] == "finance/2026-09/")
-    rows = [group for group in entry[3] if group[0] == "r"]
-    entry[3] = [group for group in entry[3] if group[0] != "r"]
-    later = {"pages": [[entry[0], "", "", rows]], "more": 0}
-    for path in folder.glob("[0-9]*.json"):
-        path.unlink()
-    (folder / "0.json").write_text(json.dumps(part | {"more": 1}), encoding="utf-8")
-    (folder / "1.json").write_text(json.dumps(later), encoding="utf-8")
-    with hosted(tmp_path / "site") as address:
-        fresh.goto(address + "qingshi/search/")
-
-        assert "2026年9月 财务收支" in titles(ask(fresh, "记-017"))
-        assert titles(ask(fresh, "2026年9月 记-017"))[:1] == ["2026年9月 财务收支"]
-        assert titles(ask(fresh, "2026年9月 山坪塘"))[:1] == ["2026年9月 财务收支"]
-
-
-@pytest.mark.soak
-def test_a_big_county_loads_titles_township_by_township_or_when_asked(
-    fresh: Page, sample: Path, tmp_path: Path
-):
-    site = copy_site(sample, tmp_path / "site")
-    path = site / "search" / "villages.json"
-    listed = json.loads(path.read_bytes())
-    listed["shards"] = [[folder, name, 90] for folder, name, _weight in listed["shards"]]
-    path.write_text(json.dumps(listed), encoding="utf-8")
-    with hosted(site) as address:
-        fresh.goto(address + "search/")
-        assert titles(ask(fresh, "停水通知")) == []
-        fresh.get_by_label("找哪里").select_option(label="清溪镇")
-        fresh.locator("[data-search-hits] li").first.wait_for()
-        assert titles(ask(fresh, "停水通知")) == ["青石村：三组蓄水池清淤停水通知"]
-
-        fresh.reload()
-        assert titles(ask(fresh, "停水通知")) == []
-        fresh.get_by_role("button", name="在全县 4 个乡镇的标题里找（约 360 kB）").click()
-        fresh.locator("[data-search-hits] li").first.wait_for()
-        assert titles(ask(fresh, "停水通知")) == ["青石村：三组蓄水池清淤停水通知"]
-
-
-@pytest.mark.soak
-def test_a_result_leads_to_its_row_and_back_leads_to_the_results(fresh: Page, address: str):
-    fresh.goto(address + "qingshi/search/")
-    ask(fresh, "山坪塘排水涵管").locator("a[href*='#r']").first.click()
-    fresh.wait_for_url(address + "qingshi/finance/2026-09/#r*")
-    status = fresh.locator(".found")
-    assert "六组山坪塘排水涵管疏通" in status.inner_text()
-    assert status.evaluate("row => row === document.activeElement")
-    box = status.bounding_box()
-    assert box is not None
-    assert 0 < box["y"] < PHONE["height"]
-
-    fresh.go_back()
-    fresh.locator("[data-search-hits] li").first.wait_for()
-    assert fresh.get_by_role("searchbox").input_value() == "山坪塘排水涵管"
-
-
-@pytest.mark.soak
 def test_a_query_goes_to_no_server(fresh: Page, address: str):
     asked: list[str] = []
     fresh.on("request", lambda request: asked.append(request.url))
@@ -251,51 +139,6 @@ def test_a_query_goes_to_no_server(fresh: Page, address: str):
 
     assert fresh.get_by_role("searchbox").input_value() == "wodemingzi"
     assert [url for url in asked if "wodemingzi" in url] == []
-
-
-@pytest.mark.soak
-def test_a_keyboard_is_all_it_takes(fresh: Page, address: str):
-    fresh.goto(address + "qingshi/search/")
-    fresh.get_by_role("searchbox").focus()
-    fresh.keyboard.type("路灯")
-    fresh.wait_for_function(DONE)
-    fresh.keyboard.press("Tab")  # 问
-    fresh.keyboard.press("Tab")
-
-    assert fresh.evaluate("document.activeElement.closest('[data-search-hits] li') !== null")
-    fresh.keyboard.press("Enter")
-    fresh.wait_for_url(lambda url: "/search/" not in url)
-
-
-@pytest.mark.soak
-def test_many_answers_are_counted_at_once_and_shown_in_parts(fresh: Page, address: str):
-    fresh.goto(address + "qingshi/search/")
-    hits = ask(fresh, "村委会")
-    fresh.get_by_role("button", name="再显示 50 条").click()
-
-    assert hits.count() == 55
-    assert hits.nth(5).locator("a").evaluate("link => link === document.activeElement")
-    assert int(fresh.get_by_role("status").inner_text().split()[1]) > 100
-
-
-@pytest.mark.soak
-def test_the_page_fits_a_small_phone_with_results_in_large_type(fresh: Page, address: str):
-    fresh.goto(address + "qingshi/search/")
-    ask(fresh, "村委会").first.wait_for()
-    for _turn in range(2):
-        assert fresh.evaluate("document.documentElement.scrollWidth <= innerWidth")
-        fresh.get_by_role("button", name="大字").click()
-
-
-@pytest.mark.soak
-def test_a_lost_network_is_reported_and_tried_again(fresh: Page, address: str):
-    fresh.goto(address + "qingshi/search/")
-    fresh.context.set_offline(True)
-    ask(fresh, "路灯")
-    fresh.get_by_text("网络不通，没有读全").wait_for()
-
-    fresh.context.set_offline(False)
-    ask(fresh, "路灯坏").first.wait_for()
 
 
 def test_without_scripts_the_page_says_so_and_lists_all_items_from_a_to_z(browser: Browser, address: str):

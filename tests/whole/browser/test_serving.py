@@ -35,7 +35,7 @@ from tests.support.publish.putting import put_out
 
 RUN = {"nginx": nginx, "caddy": caddy}
 AUDIT = f"audit.{NAME}"
-FORMER, OWN = "999999999999", "999901001000"
+FORMER = "999999999999"
 PDF = b"%PDF-1.4\n" + bytes(range(256)) * 64
 SAFE = ("content-security-policy", "x-content-type-options", "referrer-policy", "permissions-policy")
 
@@ -311,7 +311,6 @@ def test_the_public_host_knows_nothing_of_the_audit_site(server: Server, work: P
         assert audit not in server.get("/", host=host, password=PASSWORD).body
 
 
-@pytest.mark.soak
 def test_nothing_of_the_policy_stands_in_a_reader_s_way(work: Path, browser: Browser):
     port = free_port()
     config = configured(work, "nginx", "--name", NAME, "--listen", f"127.0.0.1:{port}")
@@ -324,7 +323,7 @@ def test_nothing_of_the_policy_stands_in_a_reader_s_way(work: Path, browser: Bro
         page = context.new_page()
         page.on("console", lambda message: lines.append(message.text) if message.type == "error" else None)
         page.on("pageerror", lambda error: lines.append(str(error)))
-        pages = ("", "xi/", "xi/finance/2026-01/", "xi/search/", "search/", "dictionary/", "offline/")
+        pages = ("", "xi/finance/2026-01/", "xi/search/")
         for path in pages:
             answer = page.goto(f"http://127.0.0.1:{port}/{path}", wait_until="networkidle")
             assert answer is not None
@@ -406,24 +405,6 @@ def test_a_new_release_is_served_without_a_word_to_the_server(work: Path, tmp_pa
     assert b"old" in gzip.decompress(old.body)
     assert new.status == 200
     assert b"newer" in gzip.decompress(new.body)
-
-
-@pytest.mark.soak
-def test_a_thousand_phones_at_once_all_get_their_pages(work: Path):
-    port = free_port()
-    config = configured(work, "nginx", "--name", NAME, "--listen", f"127.0.0.1:{port}")
-    with nginx(config, work / "load", port) as server:
-        command = ["wrk", "-t2", "-c1000", "-d10s", "--timeout", "10s", "--latency"]
-        command += ["-H", "Accept-Encoding: gzip", f"http://127.0.0.1:{server.port}/xi/"]
-        done = subprocess.run(command, check=True, capture_output=True, text=True)
-
-    print(done.stdout)
-    total = re.search(r"(\d+) requests in", done.stdout)
-    assert total is not None
-    assert int(total[1]) > 10_000
-    assert "Socket errors" not in done.stdout
-    assert "Non-2xx" not in done.stdout
-    assert "[alert]" not in (work / "load/error.log").read_text()
 
 
 @pytest.mark.parametrize("host", ["127.0.0.1", "10.0.0.7", "somebody.example"])

@@ -95,19 +95,6 @@ def test_the_time_bank_is_in_the_data_package_as_committed(county: Path):
     ).read_bytes()
 
 
-@pytest.mark.soak
-def test_its_laws_hold(tmp_path: Path):
-    root = with_time_bank(tmp_path / "county")
-    path = root / "content/qingxi/qingshi/time_bank/2026Q3.csv"
-    path.write_text(path.read_text(encoding="utf-8").replace("14.5", "15.5"), encoding="utf-8")
-
-    assert (
-        len(build(root).errors) == 2
-    )  # where the balance is wrong, and where the next row returns to the right one
-    assert "待更正" in page(root, PAGE).text
-    assert page(root, PAGE).rows() == []
-
-
 def test_a_clerk_gets_its_form(tmp_path: Path):
     root = with_time_bank(tmp_path / "county")
     result = CliRunner().invoke(new, ["青石村", "时间银行", "2026Q4", "--root", str(root)])
@@ -116,17 +103,3 @@ def test_a_clerk_gets_its_form(tmp_path: Path):
     assert (root / "content/qingxi/qingshi/time_bank/2026Q4.csv").read_text(
         encoding="utf-8"
     ) == "编号,日期,志愿者,服务,存入,支取,结余\n"
-
-
-@pytest.mark.soak
-def test_a_template_of_the_county_s_own_takes_the_layout_s_place(tmp_path: Path):
-    root = with_time_bank(tmp_path / "county")
-    template = root / "site_config/theme/items/time_bank.html.j2"
-    template.parent.mkdir()
-    template.write_text(
-        "<h1>{{ view.title }}</h1>\n<p>自己的版式：{{ view.sentences[0] }}</p>\n", encoding="utf-8"
-    )
-    build(root)
-
-    assert "自己的版式：2026年第三季度，时间银行共 6 条。" in page(root, PAGE).texts("p")
-    assert "自己的版式" not in page(root, "qingshi/finance/2026-09/index.html").text

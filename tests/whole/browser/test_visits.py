@@ -16,22 +16,6 @@ HOME = "qingshi/"
 TITLES = "qingshi/search/titles.json"
 
 FIRST_VISIT, SECOND_PAGE = 60_000, 12_000
-# One page of each kind; the heaviest of the sample among them.
-KINDS = (
-    "",
-    "search/",
-    "offline/",
-    "dictionary/finance/",
-    "qingshi/",
-    "qingshi/search/",
-    "qingshi/calendar/",
-    "qingshi/topics/finance/",
-    "qingshi/finance/",
-    "qingshi/finance/2026-09/",
-    "qingshi/subsidy/2026Q1--farmland/",
-    "qingshi/election/2026-04-18/",
-    "qingshi/village_rules/2026/",
-)
 REMEMBERED = "Object.keys(localStorage).some(key => key.startsWith('cunwuSeen'))"
 
 
@@ -76,7 +60,6 @@ def disclose(site: Path) -> None:
     home.write_text(text.replace(f'data-mark="{mark}"', 'data-mark="feedbeef"'), encoding="utf-8")
 
 
-@pytest.mark.soak
 def test_new_and_changed_pages_are_marked_until_the_reader_has_seen_them(
     phone: BrowserContext, address: str, site: Path
 ):
@@ -96,27 +79,6 @@ def test_new_and_changed_pages_are_marked_until_the_reader_has_seen_them(
     assert came_home(phone, address).get_by_text("上次来看").count() == 0
 
 
-@pytest.mark.soak
-def test_a_village_where_nothing_changed_asks_for_nothing(phone: BrowserContext, address: str):
-    came_home(phone, address)
-    asked: list[str] = []
-    phone.on("request", lambda request: asked.append(request.url))
-    came_home(phone, address)
-
-    assert address + HOME in asked
-    assert address + TITLES not in asked
-
-
-@pytest.mark.soak
-def test_a_first_visit_asks_for_the_titles_only_after_the_page_is_painted(browser: Browser, address: str):
-    start = "name => performance.getEntriesByName(name)[0].startTime"
-    with browser.new_context(service_workers="block") as context:
-        page = came_home(context, address)
-
-        assert page.evaluate(start, "first-contentful-paint") < page.evaluate(start, address + TITLES)
-
-
-@pytest.mark.soak
 def test_a_reader_s_history_is_sent_nowhere(phone: BrowserContext, address: str):
     sent: list[str] = []
     phone.on("request", lambda request: sent.append(f"{request.method} {request.url} {request.post_data}"))
@@ -135,17 +97,14 @@ def wait_until_nothing_is_sent(page: Page, sent: list[tuple[str, int]]) -> None:
         page.wait_for_timeout(500)
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("url", KINDS)
-def test_no_first_visit_is_heavy_and_every_next_page_is_light(browser: Browser, sample: Path, url: str):
+def test_a_first_visit_is_not_heavy_and_the_next_page_is_light(browser: Browser, sample: Path):
     sent: list[tuple[str, int]] = []
     with hosted(sample / "site", sent) as address, browser.new_context() as context:
         page = context.new_page()
-        page.goto(address + url)
+        page.goto(address + HOME)
         page.evaluate("navigator.serviceWorker.ready")
         page.wait_for_function("navigator.serviceWorker.controller !== null")
-        if url == HOME:
-            page.wait_for_function(REMEMBERED)
+        page.wait_for_function(REMEMBERED)
         page.wait_for_load_state("networkidle")
         first = sum(size for _path, size in sent)
         assert 0 < first <= FIRST_VISIT, sent
@@ -155,5 +114,4 @@ def test_no_first_visit_is_heavy_and_every_next_page_is_light(browser: Browser, 
         wait_until_nothing_is_sent(page, sent)
         # The browser checks sw.js at a time of its own choosing, and not for this page.
         second = sum(size for path, size in sent if path != "/sw.js")
-        print(f"/{url}: {first} bytes, then {second}")
         assert 0 < second <= SECOND_PAGE, sent

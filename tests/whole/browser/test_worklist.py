@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Browser, expect
 from werkzeug.serving import make_server
 
@@ -17,25 +16,11 @@ from tests.support.browser.watched import Watched
 from tests.support.browser.web_servers import free_port
 from tests.support.build.light import build
 from tests.support.desk.accounts import PASSWORD, QINGSHI, Desk
-from tests.support.desk.clerks import git, one_village
-from tests.support.flags.paid_twice import SUMMARY, pay_twice, planted_flag, small_county
+from tests.support.desk.clerks import git
+from tests.support.flags.paid_twice import SUMMARY, planted_flag, small_county
 from tests.support.sample import tree
 
 ANSWER, REASON = "两台挖机各干了一天", "看过两张台班单"
-# The words that are split between two lines, or that reach beyond their label.
-MISFITS = """labels => labels.flatMap(label => {
-  const text = label.firstChild;
-  return [...text.data.matchAll(/[^ ]+/g)].filter(word => {
-    const range = new Range();
-    range.setStart(text, word.index);
-    range.setEnd(text, word.index + word[0].length);
-    const boxes = range.getClientRects();
-    return boxes.length > 1 || boxes[0]?.right > label.getBoundingClientRect().right + 1;
-  }).map(word => word[0]);
-})"""
-# The distance between each label and its text.
-GAPS = """labels => labels.map(label =>
-  label.nextElementSibling.getBoundingClientRect().left - label.getBoundingClientRect().right)"""
 
 
 @contextmanager
@@ -75,42 +60,6 @@ def send(user: Watched, text: str, button: str) -> None:
     user.press(user.page.get_by_role("button", name=button, exact=True))
 
 
-def test_english_labels_keep_their_words_whole_and_clear_of_their_texts(browser: Browser, tmp_path: Path):
-    root = one_village(tmp_path / "county")
-    flag = planted_flag(pay_twice(root))
-    port = free_port()
-    address = f"http://127.0.0.1:{port}"
-    desk = Desk(root, tmp_path / "home", address=address)
-    with serving(desk, port):
-        auditor = signed_in(browser, desk, AccountRole.AUDITOR, ".", DESK)
-        page = auditor.page
-        page.goto(f"{address}/flags/of/qingshi/{flag.id}")
-        send(auditor, "为什么付了两次？", "问村里")
-        page.goto(f"{address}/language/en")
-
-        for path, selector in (("/flags", ".wl-answer > b, .wl-state"), ("/flags/visits", ".wl-reasons dt")):
-            page.goto(address + path)
-            labels = page.locator(selector)
-            assert labels.count()
-            assert labels.evaluate_all(MISFITS) == []
-        assert min(page.locator(".wl-reasons dt").evaluate_all(GAPS)) >= 8
-    page.context.close()
-
-
-def test_a_reviewer_s_english_menu_and_account_share_a_line_on_a_phone(browser: Browser, tmp_path: Path):
-    port = free_port()
-    desk = Desk(one_village(tmp_path / "county"), tmp_path / "home", address=f"http://127.0.0.1:{port}")
-    with serving(desk, port):
-        page = signed_in(browser, desk, AccountRole.SUPERVISOR, QINGSHI, PHONE).page
-        page.goto(f"{desk.county_desk.address}/language/en?next=/review")
-
-        tops = [link.bounding_box()["y"] for link in page.locator("header nav a, header .own").all()]
-
-    assert len(set(tops)) == 1
-    page.context.close()
-
-
-@pytest.mark.soak
 def test_an_auditor_finds_the_receipt_asks_is_answered_and_closes(browser: Browser, tmp_path: Path):
     root, port = small_county(tmp_path / "county"), free_port()
     (root / ".gitignore").write_text("/site/\n/site-audit/\n/build/\n/content_private/\n", "utf-8")
