@@ -57,7 +57,7 @@ from generator.read.registers.publications_file import PERIOD_FORMS, read_regist
 from generator.read.stored.exact_keys import needs_exact_keys, with_exact_keys, without_unknown_keys
 from generator.read.stored.reading_options import reading_options
 from generator.read.tables.csv_file import decode_csv, read_as_shown, read_csv
-from generator.read.tables.published_rows import has_published_row
+from generator.read.tables.published_rows import QUESTIONS_ON_ROWS, was_asked
 from generator.read.tables.table_reader import TableReader
 from generator.read.tables.tied_files import without_new_tie
 from generator.read.tables.unpaid_rows import with_unpaid_questions
@@ -329,13 +329,13 @@ class PackageReader:
     def _has_only_published_doubts(self, resource: Resource) -> bool:
         """Return whether an edited table is held back only by questions about rows that are online."""
         errors = resource.errors
-        if not errors or any(error.code != "row-doubt" for error in errors):
+        if not errors or any(error.code not in QUESTIONS_ON_ROWS for error in errors):
             return False
         content = published_content(resource, self._shown, self._config)
         if content is None:
             return False
         published = self._read_stored_version(resource, content)
-        return all(has_published_row(error, resource.table, published.table) for error in errors)
+        return all(was_asked(error, resource, published) for error in errors)
 
     def _may_have_earlier_units(self, resource: Resource) -> bool:
         """Return whether a table may have been published by a version that understood fewer units."""
@@ -507,8 +507,11 @@ class PackageReader:
         reader = earlier_title_reader(resource, self._shown, self._table_reader(item, file))
         if reader is None:
             return resource
-        table, findings = read_csv(content, file.display_path, reader, village)
-        return replace(resource, table=table, findings=tuple(findings))
+        from generator.read.books.stored.merged_accounts import ignored_labels
+
+        as_published, findings = read_csv(content, file.display_path, reader, village)
+        filing = resource.filing._replace(ignored_labels=ignored_labels(table, as_published))
+        return replace(resource, table=as_published, filing=filing, findings=tuple(findings))
 
     def _read_tables(
         self, village: Village, item: DisclosureItem, content: bytes, file: SourceFile

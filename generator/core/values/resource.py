@@ -90,6 +90,8 @@ class BookFiling(NamedTuple):
     is_kept_apart: bool = False
     # Set for a ledger that was published when an account with a new name could continue an earlier one.
     joins_unknown_accounts: bool = False
+    # For each book, what a line such as "Account: Cash" says, if the ledger was published without that line.
+    ignored_labels: frozenset[frozenset[str]] = frozenset()
 
 
 class ChainLink(NamedTuple):

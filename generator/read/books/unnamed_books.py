@@ -62,6 +62,7 @@ def _across_files(ledgers: list[Resource]) -> Iterable[Resource]:
 def _followed(ledgers: Sequence[Resource], book_columns: Sequence[str]) -> Iterator[Resource]:
     last: dict[str, Resource] = {}
     earlier: dict[_Series, None] = {}
+    labelled: set[frozenset[str]] = set()
     closings = ClosingBalances()
     is_by_book = False
     for _period, group in groupby(ledgers, key=lambda resource: resource.period):
@@ -76,7 +77,12 @@ def _followed(ledgers: Sequence[Resource], book_columns: Sequence[str]) -> Itera
                 ledger = _continued(file, before.choices_for(file), closings)
             elif _omitted_columns(file.table) and file.slug in last:
                 ledger = _continued(file, _books(last[file.slug].table, book_columns), closings)
-            files[index] = _with_shared_books(ledger, earlier)
+            ledger = _with_shared_books(ledger, earlier)
+            if ledger.filing.ignored_labels:
+                from generator.read.books.stored.merged_accounts import with_checked_labels
+
+                ledger = with_checked_labels(ledger, earlier, labelled)
+            files[index] = ledger
         for ledger in files:
             earlier |= _books(ledger.table, book_columns)
             if ledger.table.lines and not ledger.is_held_back:
@@ -183,8 +189,14 @@ def _with_shared_books(ledger: Resource, earlier: Collection[_Series]) -> Resour
 
     # A further file of a period is a book of its own.
     continued = () if ledger.filing.book_label and ledger.slug else earlier
-    may_join = ledger.filing.joins_unknown_accounts or table.balances.has_closing_row
-    shared = shared_books(book_rows(table), fields, continued, joins_unknown_accounts=may_join)
+    rows = book_rows(table)
+    shared = shared_books(rows, fields, continued, joins_unknown_accounts=table.balances.has_closing_row)
+    if ledger.filing.joins_unknown_accounts:
+        from generator.read.books.stored.merged_accounts import with_merge_note
+
+        joined = shared_books(rows, fields, continued, joins_unknown_accounts=True)
+        ledger = ledger if joined == shared else with_merge_note(ledger)
+        shared = joined
     if not shared:
         return ledger
     books = [shared.get(series, series) for series in table.keys(book_columns)]

@@ -46,6 +46,6 @@ def test_other_places_and_counterparties_are_accepted(tmp_path: Path, read, colu
 
 
 def test_a_published_ledger_keeps_its_figures(tmp_path: Path):
-    rows, errors = published(tmp_path, OCTOBER, ledger("village", "Liuhe", "Baiyang"))
+    rows, codes = published(tmp_path, OCTOBER, ledger("village", "Liuhe", "Baiyang"))
 
-    assert (errors, rows["结余"]) == ([], [52400, 52270])
+    assert (codes, rows["结余"]) == (["shown-error"], [52400, 52270])

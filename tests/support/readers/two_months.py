@@ -12,6 +12,7 @@ from generator.core.values.publication_log import NAME, START, LogEntry, LogKind
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_tables import import_tables
 from generator.importer.recognise.table_identity import GivenIdentity
+from generator.read.tables.row_doubts import NOTE
 from tests.support.pages.drawing import VILLAGE, SmallCounty
 
 TODAY = date(2027, 1, 15)
@@ -27,9 +28,10 @@ def committed(root: Path, october: str, november: str) -> Outcome:
 
 
 def published(root: Path, october: str, november: str) -> Outcome:
+    """Return November as version 0.8.0 published it, with the codes of its errors and public doubts."""
     county = _county(root, october)
     log_as_published(county, {"finance/2026-10.csv": october, _path_of(november): november})
-    return last_record(county)
+    return last_record(county, NOTE, "shown-doubt")
 
 
 def imported(root: Path, october: str, november: str) -> Outcome:
@@ -57,10 +59,11 @@ def log_as_published(county: SmallCounty, files: dict[str, str]) -> None:
     county.write(NAME, entry.line() + b"\n")
 
 
-def last_record(county: SmallCounty) -> Outcome:
+def last_record(county: SmallCounty, *warnings: str) -> Outcome:
     record = county.book(TODAY).checked_village.package.resources[-1]
     columns = {name: list(cells) for name, cells in record.table.values.items()}
-    return columns, [finding.code for finding in record.errors]
+    findings = (finding for finding in record.findings if finding.is_error or finding.code in warnings)
+    return columns, [finding.code for finding in findings]
 
 
 def _county(root: Path, october: str) -> SmallCounty:

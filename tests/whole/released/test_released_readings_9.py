@@ -163,6 +163,10 @@ def test_a_published_doubt_is_shown_on_its_page(county: Path, period: str):
     assert "may not have been read as it was meant" in text(county, "en/willow", f"finance/{period}")
 
 
+def test_an_account_that_was_ignored_is_noted_on_its_page(county: Path):
+    assert "counted here as part of another" in text(county, "en/ash", "finance/2026-02")
+
+
 @pytest.mark.parametrize(
     ("record", "old", "new", "codes"),
     [
@@ -177,6 +181,8 @@ def test_a_published_doubt_is_shown_on_its_page(county: Path, period: str):
         ),
         ("willow/finance/2026-04.csv", "Paint", "Varnish", []),
         ("willow/village_rules/2026.yaml", "the lanes", "the roads", []),
+        ("elm/finance/2026-01.csv", "Bridge paint", "Bridge varnish", []),
+        ("elm/finance/2026-01.csv", "47.000", "48.000", ["sheet-figure-unread"]),
         ("elm/finance/2026-02.csv", "Street signs", "Road signs", []),
         ("elm/finance/2026-02.csv", "Paid this month", "Paid so far", ["row-doubt"]),
     ],

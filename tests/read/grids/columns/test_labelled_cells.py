@@ -11,6 +11,7 @@ from tests.support.readers.two_months import committed, imported, published
 OCTOBER = "date,account,description,income,expense\n2026-10-01,Bank,Opening balance,52000,\n"
 HEADER = "date,description,income,expense\n"
 ROWS = HEADER + "2026-11-05,Hall hire,400,\n"
+CASH_OCTOBER = "Account: Cash\n" + HEADER + "2026-10-01,Opening balance,52000,\n"
 CHINESE_ROWS = "日期,摘要,收入,支出\n2026-11-05,场地费,400,\n"
 ENTRIES = "entries:\n  - {date: 2026-11-05, description: Hall hire, income: 400}\n"
 # A new book needs an opening balance.
@@ -115,7 +116,25 @@ def test_a_numbered_account_continues_a_book_only_with_its_balance(tmp_path: Pat
         "date,account,description,income\n2026-11-05,Bank 5678,Road grant,400\n",
     ],
 )
-def test_a_ledger_that_version_0_8_published_keeps_its_book(tmp_path: Path, november):
-    rows, errors = published(tmp_path, OCTOBER, november)
+def test_a_ledger_that_version_0_8_published_keeps_its_book_with_a_doubt(tmp_path: Path, november):
+    rows, codes = published(tmp_path, OCTOBER, november)
 
-    assert (errors, rows["账户"], rows["结余"]) == ([], ["银行"], [52400])
+    assert (len(codes), rows["账户"], rows["结余"]) == (1, ["银行"], [52400])
+    assert codes[0] in ("shown-error", "shown-doubt")
+
+
+@pytest.mark.parametrize(
+    ("october", "november"),
+    [
+        (OCTOBER, "Account: Bank\n" + ROWS),
+        (CASH_OCTOBER, "Account: Cash\n" + ROWS),
+        (
+            OCTOBER,
+            f"Account: Savings\n{HEADER}2026-11-01,Opening balance,52000,\n2026-11-05,Hire,400,\n",
+        ),
+    ],
+)
+def test_a_published_label_of_the_same_book_is_no_doubt(tmp_path: Path, october, november):
+    rows, codes = published(tmp_path, october, november)
+
+    assert (codes, rows["结余"][-1]) == ([], 52400)
