@@ -58,6 +58,19 @@ def test_a_month_keeps_its_address_when_its_only_file_gets_a_slug(county: ShownC
     assert "9,250" in county.served("finance/2026-03--main/index.html")
 
 
+def test_a_month_without_figures_keeps_its_address_when_it_is_joined_to_its_quarter(county: ShownCounty):
+    county.write(f"{FINANCE}/2026-03.csv", HEAD + EARLY + LATE.replace("400", "4O0"))
+    county.publish()
+    assert "付电费" not in county.served("finance/2026-03/index.html")
+
+    (county.root / FINANCE / "2026-03.csv").unlink()
+    county.write(f"{FINANCE}/2026Q1.csv", HEAD + EARLY + LATE)
+    county.publish()
+
+    assert "9,300" in county.served("finance/2026-03/index.html")
+    assert not (county.www / "current/qingshi/finance/2026-02").exists()
+
+
 def test_former_figures_stay_when_a_withheld_month_returns_under_another_name(county: ShownCounty):
     month = f"{FINANCE}/2026-03.csv"
     county.write(month, HEAD + EARLY + LATE.replace("400", "437"))

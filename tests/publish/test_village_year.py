@@ -13,7 +13,7 @@ from tests.support.year import served
 from tests.support.year.county import YearCounty, make_county
 from tests.support.year.ledgers import VILLAGES
 from tests.support.year.model import Model
-from tests.support.year.refiling import WAYS, plan_refilings
+from tests.support.year.refiling import WAYS, Refiling, plan_refilings
 from tests.support.year.steps import Kind, plan_year
 
 pytestmark = pytest.mark.slow
@@ -57,10 +57,11 @@ def assert_proved(county: YearCounty) -> None:
     assert "一个字节都不差" in county.run("reproduce", "HEAD~1", county.site, "--workers", "1")
 
 
-def joined_within_a_village(files: dict[str, bytes | None]) -> set[str]:
-    """Return a join's files, without a month that it takes from another village."""
-    (folder,) = {Path(path).parent for path, content in files.items() if content}
-    return {path for path in files if Path(path).parent == folder}
+def assert_addresses(site: Path, refiling: Refiling) -> None:
+    """Assert that every month keeps its address through a renaming, split or join, even without figures."""
+    for path, content in refiling.files.items():
+        page = site / path.removeprefix("content/qingxi/").removesuffix(".csv")
+        assert page.exists() == (content is not None or path in refiling.continued), path
 
 
 @pytest.mark.parametrize("seed", with_soak(SEEDS, *set(SEEDS) - set(SHORT)))
@@ -92,7 +93,6 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
         assert_proved(county)
 
     # The model knows only months. After refiling, the site is compared with what it published before.
-    shown = {month.file for month, page in model.pages.items() if page.rows}
     for refilings in plan_refilings(seed, files):
         for refiling in refilings:
             print(refiling.name, *refiling.files)
@@ -100,18 +100,8 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
             removed |= refiling.removed
         county.take(step)
 
-        refiled = {path: content for refiling in refilings for path, content in refiling.files.items()}
-        joins = [refiling for refiling in refilings if refiling.name == "join"]
-        joined = {path for join in joins for path in joined_within_a_village(join.files)}
-        for path, content in refiled.items():
-            stem = path.removesuffix(".csv")
-            parts = [other for other in refiled if other.startswith(f"{stem}--") and refiled[other]]
-            page = county.site / stem.removeprefix("content/qingxi/")
-            if not parts and (content is not None or path not in joined):
-                assert page.exists() == (content is not None), path
-            elif path in shown:
-                # A month that shows figures keeps its address when its file is renamed, split or joined.
-                assert page.exists(), path
+        for refiling in refilings:
+            assert_addresses(county.site, refiling)
         reader.assert_finds_every_amount()
         assert served.files_naming(county.site, removed) == []
     assert_proved(county)

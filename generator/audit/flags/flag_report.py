@@ -360,9 +360,7 @@ class FlagReport:
         if not self.periods:
             return True
         spans = [Period.holding(flag.day, "day"), *filter(None, (_period_of(row.stem) for row in flag.rows))]
-        return any(
-            period.start <= span.end and span.start <= period.end for period in self.periods for span in spans
-        )
+        return any(period.overlaps(span) for period in self.periods for span in spans)
 
     def _is_there(self, flag: Flag) -> bool:
         """Return whether one of the flag's rows is below one of the paths."""

@@ -303,8 +303,7 @@ class _Sharing:
         period = self._links[entry].period if stated.kind in (RENT, DIVIDEND) else None
         if period is None:
             return stated.start <= entry.day <= stated.end
-        table_period = stated.row.resource.period
-        return period.start <= table_period.end and table_period.start <= period.end
+        return period.overlaps(stated.row.resource.period)
 
     def _is_near(self, stated: TableSum, entry: LedgerEntry) -> bool:
         if self._is_in_time(stated, entry):

@@ -166,8 +166,8 @@ class Withdrawals:
             if arrival.record == record_of(withdrawn.path) or not is_newer_record:
                 continue
             subject = self._subject(arrival.record)
-            is_related = may_share_rows(withdrawn.item, subject.item) and _overlaps(withdrawn, subject)
-            if is_related and self._outlasts(arrival, line):
+            is_related = may_share_rows(withdrawn.item, subject.item) and withdrawn.name == subject.name
+            if is_related and withdrawn.period.overlaps(subject.period) and self._outlasts(arrival, line):
                 yield arrival
 
     def _outlasts(self, arrival: _Arrival, line: float) -> bool:
@@ -233,8 +233,3 @@ class Withdrawals:
 def _tables(content: bytes | None, subject: RecordPath) -> Tables:
     tables = tables_by_part(content, subject)
     return {} if isinstance(tables, CompareProblem) else tables
-
-
-def _overlaps(subject: RecordPath, other: RecordPath) -> bool:
-    first, second = subject.period, other.period
-    return subject.name == other.name and first.start <= second.end and second.start <= first.end

@@ -85,7 +85,7 @@ def _is_statement_of(statement: ParsedTable, ledger: ParsedTable) -> bool:
     """Return whether ``statement`` lists payments that ``ledger`` already records."""
     if (statement.village, statement.item.name) != (ledger.village, ledger.item.name):
         return False
-    if statement.period.end < ledger.period.start or ledger.period.end < statement.period.start:
+    if not statement.period.overlaps(ledger.period):
         return False
     payments = _payments(statement)
     # More than half of the statement's amounts are in the ledger.

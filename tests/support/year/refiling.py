@@ -14,11 +14,15 @@ from tests.support.year.steps import MASK
 
 
 class Refiling(NamedTuple):
-    """One commit: the new content by path (None deletes the file), and the texts that it takes out."""
+    """One commit: the new content by path (None deletes the file), and the texts that it takes out.
+
+    ``continued`` are the deleted files whose months the new files cover, in the same village and item.
+    """
 
     name: str
     files: dict[str, bytes | None]
     removed: frozenset[str] = frozenset()
+    continued: tuple[str, ...] = ()
 
 
 def plan_refilings(seed: int, files: Mapping[Month, Ledger]) -> list[list[Refiling]]:
@@ -43,7 +47,8 @@ def _other_period(month: Month, ledger: Ledger) -> Refiling:
 
 
 def _other_suffix(month: Month, ledger: Ledger) -> Refiling:
-    return Refiling("other suffix", {month.file: None, _part(month, 2): _continuing(ledger).saved(month)})
+    files = {month.file: None, _part(month, 2): _continuing(ledger).saved(month)}
+    return Refiling("other suffix", files, continued=(month.file,))
 
 
 def _other_village(month: Month, ledger: Ledger) -> Refiling:
@@ -69,7 +74,8 @@ def _split(month: Month, ledger: Ledger) -> Refiling:
     entries = _lowered(ledger).entries
     first = Ledger(None, entries[:2]).saved(month)
     second = Ledger(None, entries[2:]).saved(month)
-    return Refiling("split", {month.file: None, _part(month, 3): first, _part(month, 4): second})
+    files = {month.file: None, _part(month, 3): first, _part(month, 4): second}
+    return Refiling("split", files, continued=(month.file,))
 
 
 def _join(ledgers: Mapping[Month, Ledger]) -> Refiling:
@@ -78,7 +84,9 @@ def _join(ledgers: Mapping[Month, Ledger]) -> Refiling:
     for month in later:
         joined += Ledger(None, ledgers[month].entries).saved(month).partition(b"\n")[2]
     path = first.file.replace(first.stem, _quarter(first))
-    return Refiling("join", {month.file: None for month in ledgers} | {path: joined})
+    files = {month.file: None for month in ledgers} | {path: joined}
+    continued = tuple(month.file for month in ledgers if month.village == first.village)
+    return Refiling("join", files, continued=continued)
 
 
 def _quarter(month: Month) -> str:
@@ -89,7 +97,7 @@ def _mask(month: Month, ledger: Ledger) -> Refiling:
     *others, named = _lowered(ledger).entries
     masked = Ledger(None, (*others, named._replace(payee=MASK)))
     files = {month.file: None, _part(month, 5): masked.saved(month)}
-    return Refiling("mask while refiling", files, frozenset({named.payee} - {MASK}))
+    return Refiling("mask while refiling", files, frozenset({named.payee} - {MASK}), continued=(month.file,))
 
 
 def _part(month: Month, number: int) -> str:

@@ -6,10 +6,11 @@ from collections.abc import Iterator
 
 from generator.compare.corrections.correction_kinds import Correction
 from generator.compare.corrections.regroupings import present_path
+from generator.compare.versions.public_versions import record_of
 from generator.core.values.period import read_stem
 from generator.core.values.resource import BOOK_SLUG, Resource
 from generator.privacy.file_names import path_hits
-from generator.read.folders.stored_files import record_stem
+from generator.read.folders.stored_files import record_key, record_stem
 from generator.render.data.village_data import VillageData
 from generator.render.feeds.correction_reasons import offices_of
 
@@ -24,6 +25,14 @@ def former_addresses(village_data: VillageData) -> Iterator[tuple[str, Resource]
         resource = _present_record(village_data, correction, stem)
         if resource is not None:
             yield f"{village_data.item_url(resource.item.name)}{stem}/", resource
+    # A month that was held back has no rows to follow. Its address goes to a ledger that covers the month.
+    logged = {record_key(record_of(version.path)) for version in history.replaced}
+    for resource in village_data.checked_village.package.resources:
+        item = resource.item
+        if item.is_ledger and not item.is_private:
+            for month in resource.period.parts("month"):
+                if f"{item.name}/{month.text}" in logged:
+                    yield f"{village_data.item_url(item.name)}{month.text}/", resource
 
 
 def _present_record(village_data: VillageData, correction: Correction, former_stem: str) -> Resource | None:
@@ -41,7 +50,5 @@ def _present_record(village_data: VillageData, correction: Correction, former_st
     if path != correction.path:
         return next((record for record in records if record.path == path), None)
     files = [record for record in records if record.period == period]
-    at_path = [file for file in files if file.path == correction.path]
-    if at_path or not correction.is_rearranged:
-        return next(iter(at_path), None)
-    return next(iter(files), None)
+    first = files[0] if files and correction.is_rearranged else None
+    return next((file for file in files if file.path == path), first)
