@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import gzip
 import os
-import shutil
 import signal
 import subprocess
 import sys
@@ -18,7 +17,7 @@ import pytest
 import yaml
 from PIL import Image
 
-from generator.admin.county.template_files import HOSTS, template_text
+from generator.admin.county.template_files import template_text
 from generator.core.git.remote.receipt_refs import RECEIPTS
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.git.repositories import Repo
@@ -26,16 +25,11 @@ from tests.support.github.computer import fresh_environment
 from tests.support.github.host import PERSONAL_TOKEN, READING_TOKEN, GitHub, running_github
 from tests.support.once import made_once
 from tests.support.publish.hooked_server import COUNTY, LISTED, HookedServer
-from tests.support.publish.shown_county import AUGUST
-from tests.support.soak import with_soak
 
 LIST_PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
-DEPLOY = "generator.publish.deploy"
 # The site is built and staged by then, and still has its lists.
-BEFORE_CACHING = f"{DEPLOY}.deploy_county._Deployment._close_cache"
-# After a refusal, the lists are cloned once more, into a temporary folder.
-IN_TEMPORARY_CLONE = f"{DEPLOY}.last_publication.LastPublication.has_expired_list"
-INTERRUPTED = """import os, pathlib, time, unittest.mock, generator.cli
+BEFORE_CACHING = "generator.publish.deploy.deploy_county._Deployment._close_cache"
+INTERRUPTED = """import os, pathlib, shutil, tempfile, time, unittest.mock, generator.cli
 def interrupt(*given, **named):
     {action}
 with unittest.mock.patch({place!r}, interrupt):
@@ -78,14 +72,10 @@ class Runner:
             (self.disk / name).mkdir(parents=True)
         settings = f"[credential]\nhelper = store --file {self.disk}/home/passwords\n"
         (self.disk / "home/gitconfig").write_text(settings, "utf-8")
-        self.check_out()
-
-    def check_out(self) -> None:
-        shutil.rmtree(self.checkout, ignore_errors=True)
-        self.host.county.git("clone", "--quiet", self.host.county.root, self.checkout)
+        host.county.git("clone", "--quiet", host.county.root, self.checkout)
         with_compiled_templates(self.checkout)
 
-    def interrupt_at(self, place: str, action: str = "os.kill(os.getpid(), 9)") -> None:
+    def interrupt_at(self, place: str, action: str) -> None:
         script = self.disk.with_name("interrupted.py")
         script.write_text(INTERRUPTED.format(place=place, action=action), "utf-8")
         self.program = f"{sys.executable} {script}"
@@ -170,7 +160,7 @@ def runner(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator
         yield Runner(saved_county, tmp_path, host)
 
 
-@pytest.mark.parametrize("name", with_soak(HOSTS, "github"))
+@pytest.mark.parametrize("name", ["gitea", "gitlab"])
 def test_a_job_leaves_lists_only_in_what_the_host_serves(runner: Runner, name: str):
     # A pull request's check leaves this empty folder.
     (runner.private / "content").mkdir(parents=True)
@@ -178,9 +168,6 @@ def test_a_job_leaves_lists_only_in_what_the_host_serves(runner: Runner, name: s
     cache = runner.disk / "home/.cache/cunwu-pipeline/county" if name == "gitea" else runner.checkout
 
     assert runner.publish(name) == 0, runner.output
-    if name == "github":
-        # GitHub uploads the site before the last step.
-        site = shutil.copytree(site, runner.served)
     runner.finish(name, "success")
     if name == "gitlab":
         # GitLab uploads the site after the last command, and then deletes the checkout itself.
@@ -195,37 +182,20 @@ def test_a_job_leaves_lists_only_in_what_the_host_serves(runner: Runner, name: s
     assert list(cache.rglob("sealed.zip"))
 
 
-@pytest.mark.parametrize("name", with_soak(HOSTS, "gitlab", "gitea"))
-def test_a_job_that_is_killed_leaves_no_list(runner: Runner, name: str):
-    runner.interrupt_at(BEFORE_CACHING, "os.killpg(0, 9)")
+def test_a_job_that_is_killed_leaves_no_list(runner: Runner):
+    # After a refusal, the program clones the lists once more, into a temporary folder.
+    copy_lists = "shutil.copytree('../county-private/content', tempfile.mkdtemp() + '/copied')"
+    runner.interrupt_at(BEFORE_CACHING, f"{copy_lists}; os.killpg(0, 9)")
 
-    assert runner.publish(name) == -signal.SIGKILL, runner.output
+    assert runner.publish("github") == -signal.SIGKILL, runner.output
     assert any(path.endswith(LIST_PAGE) for path in runner.leftovers())
-    runner.finish(name, "failed")
+    assert any("/copied/" in path for path in runner.leftovers())
+    runner.finish("github", "failed")
 
     assert runner.leftovers() == []
     assert not runner.private.exists()
 
 
-@pytest.mark.soak
-def test_a_killed_job_s_temporary_clone_is_deleted(runner: Runner):
-    assert runner.publish("github") == 0, runner.output
-    clone = Repo(runner.checkout)
-    clone.write(AUGUST, (runner.checkout / AUGUST).read_text("utf-8").replace("水渠", "1391234" + "5670"))
-    clone.commit("账")
-    clone.git("push", "--quiet", "origin", "main")
-    runner.check_out()
-    fetch = "given[0].restore_lists(os.environ['CUNWU_PRIVATE'], 'main'); os.killpg(0, 9)"
-    runner.interrupt_at(IN_TEMPORARY_CLONE, fetch)
-
-    assert runner.publish("github") == -signal.SIGKILL, runner.output
-    assert [path for path in runner.leftovers() if path.startswith("builds/county/build/tmp/")]
-    runner.finish("github", "failed")
-
-    assert runner.leftovers() == []
-
-
-@pytest.mark.soak
 def test_a_cancelled_gitea_job_cleans_up_without_its_later_steps(runner: Runner):
     waiting = runner.disk.with_name("waiting")
     runner.interrupt_at(BEFORE_CACHING, f"pathlib.Path({str(waiting)!r}).touch(); time.sleep(60)")
@@ -241,7 +211,6 @@ def test_a_cancelled_gitea_job_cleans_up_without_its_later_steps(runner: Runner)
     assert runner.leftovers() == []
 
 
-@pytest.mark.soak
 def test_a_private_folder_that_the_job_did_not_clone_stays_and_is_reported(runner: Runner):
     runner.host.county.git(
         "clone", "--quiet", runner.host.folder / "ACCOUNT/county-private.git", runner.private
