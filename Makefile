@@ -1,6 +1,6 @@
 # Every target works from a fresh clone: it prepares .venv first (see scripts/setup.sh).
 .DEFAULT_GOAL := site
-.PHONY: site serve desk check quick test test-system soak format bench bench-city bench-desk lighthouse audit lock catalogue docs clean
+.PHONY: site serve desk check quick test test-system soak soak-pipelines soak-wine soak-seeds format bench bench-city bench-desk lighthouse audit lock catalogue docs clean
 MAKEFLAGS += --no-print-directory
 
 PORT ?= 8000
@@ -40,10 +40,22 @@ test-system: ## the second tier; installs Chromium, nginx, Caddy, sshd and more 
 	@sh scripts/setup.sh system
 	$(call types_and_tests,.venv/bin/mypy --config-file tests/whole/windows/mypy.ini && .venv/bin/mypy,-n 3 --tier system --durations 15)
 
-soak: ## the pipelines on real tools, walks in WebKit and under Wine, the long tests, fuzzing, and every property with all its examples
+soak: ## the pipelines on real tools, walks in WebKit and under Wine, further seeds of the models, fuzzing, and every property with all its examples
 	@sh scripts/setup.sh soak
-	sh scripts/loopback_only.sh $(python) -m pytest -m soak tests/whole/pipelines tests/whole/browser/test_webkit.py
-	$(python) -m pytest -n 2 --dist worksteal --tier both -m "soak or hypothesis" --hypothesis-profile soak --ignore tests/whole/pipelines --ignore tests/whole/browser/test_webkit.py
+	@$(MAKE) --jobs 3 --keep-going soak-pipelines soak-wine soak-seeds
+
+offline_soak := tests/whole/pipelines tests/whole/browser/test_webkit.py
+
+soak-pipelines:
+	sh scripts/loopback_only.sh $(python) -m pytest -m soak --durations 10 $(offline_soak)
+
+soak-wine:
+	$(python) -m pytest -m soak tests/whole/windows
+
+# The other two parts are long walks that use one core each, so this part takes the time that they leave.
+soak-seeds:
+	nice -n 5 $(python) -m pytest -n 2 --dist worksteal --tier both -m "soak or hypothesis" --hypothesis-profile soak \
+		--durations 10 $(addprefix --ignore ,$(offline_soak) tests/whole/windows)
 
 format: ## put the code in the form `make test` asks for
 	@sh scripts/setup.sh test

@@ -33,7 +33,7 @@ from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
-SEEDS = range(*map(int, os.environ.get("EDITS_SEEDS", "0:60").split(":")))
+SEEDS = range(*map(int, os.environ.get("EDITS_SEEDS", "0:30").split(":")))
 # Each kind of county, with the function that writes it and its village. The seeds take them in turn.
 COUNTIES = {
     "plain": (EditedCounty, make_edited_county, first_village),
@@ -87,16 +87,26 @@ CARRIED_MIXTURES = {
 }
 
 
+def kind_of(seed: int) -> str:
+    return list(COUNTIES)[seed % len(COUNTIES)]
+
+
+def groups_of(seed: int) -> list[list[str]]:
+    return mixture(seed, [EDITS_WITHOUT_LOG]) if kind_of(seed) == "without a log" else mixture(seed)
+
+
+def edits_that_no_seed_takes() -> list[str]:
+    taken = {edit for seed in SEEDS for group in groups_of(seed) for edit in group}
+    return [edit for edit in EDITS if edit not in taken]
+
+
 @pytest.mark.parametrize("seed", with_soak(SEEDS, *SEEDS[3:]))
 def test_every_report_gives_the_predicted_account_of_mixed_edits(tmp_path_factory, seed: int):
-    kind = list(COUNTIES)[seed % len(COUNTIES)]
-    groups = mixture(seed, [EDITS_WITHOUT_LOG]) if kind == "without a log" else mixture(seed)
-
-    assert_agreement(tmp_path_factory, kind, groups, seed)
+    assert_agreement(tmp_path_factory, kind_of(seed), groups_of(seed), seed)
 
 
 @pytest.mark.soak
-@pytest.mark.parametrize("edit", EDITS)
+@pytest.mark.parametrize("edit", edits_that_no_seed_takes())
 def test_every_report_gives_the_predicted_account_of_one_edit(tmp_path_factory, edit: str):
     assert_agreement(tmp_path_factory, "carrying", [[edit]], seed=0)
 

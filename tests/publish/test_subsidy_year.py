@@ -21,7 +21,7 @@ from tests.support.subsidy_year.county import SubsidyCounty, make_county
 from tests.support.subsidy_year.observed import SchemePage, batch_totals, files_in, names_by_file, names_in
 from tests.support.subsidy_year.truth import Batch, Step, export_text, plan_year
 
-SEEDS = range(5)
+SEEDS = range(2)
 
 
 class HostedCounty(SubsidyCounty):

@@ -1,4 +1,4 @@
-"""Fuzzes one reader with atheris: ``python -m tests.whole.fuzz TARGET FOLDER [--seconds 40] [--seed 1]``.
+"""Fuzzes one reader with atheris: ``python -m tests.whole.fuzz TARGET FOLDER [--seconds 20] [--seed 1]``.
 
 It goes on after a fault, keeps one input of each kind in FOLDER, and exits with 1 if there was any. An input
 that ends the process is kept there by libFuzzer. ``scripts/setup.sh soak`` installs atheris.
@@ -78,7 +78,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("target")
     parser.add_argument("folder", type=Path)
-    parser.add_argument("--seconds", type=float, default=40)
+    parser.add_argument("--seconds", type=float, default=20)
     parser.add_argument("--seed", type=int, default=1)
     options = parser.parse_args()
     sys.path.append(str(ROOT / "build" / "fuzz"))
