@@ -5,6 +5,7 @@ For example, a loser may have more votes than a winner because of a reserved sea
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 
 from generator.core.values.entry_mark import REMARKS
@@ -13,7 +14,7 @@ from generator.core.values.proof import CONTRADICTS
 from generator.core.values.resource import Resource
 
 # An election has a note in place of remarks.
-_NOTE = "说明"
+NOTE = "说明"
 
 
 def as_contradiction(warning: Finding, resource: Resource) -> Finding:
@@ -23,12 +24,19 @@ def as_contradiction(warning: Finding, resource: Resource) -> Finding:
     return replace(warning, facts={**warning.facts, CONTRADICTS: True})
 
 
+def unexplained(warning: Finding, resource: Resource) -> Iterator[Finding]:
+    """Yield a contradiction unless a remark explains it. A new warning would be logged as a correction."""
+    doubt = as_contradiction(warning, resource)
+    if doubt is not warning:
+        yield doubt
+
+
 def _has_remark(resource: Resource, line: int | None) -> bool:
     table = resource.table
     if not resource.item.is_document:
         # A table without a column of remarks could not answer the doubt.
         return REMARKS not in table.values or bool(table.column(REMARKS)[table.lines.index(line or 0)])
-    remarks = [*table.texts.get(REMARKS, ()), *table.texts.get(_NOTE, ())]
+    remarks = [*table.texts.get(REMARKS, ()), *table.texts.get(NOTE, ())]
     for part in resource.parts.values():
         remarks += part.texts.get(REMARKS, ())
     return any(remarks)

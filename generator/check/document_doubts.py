@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from datetime import date
+from datetime import date, timedelta
 from itertools import pairwise
 
-from generator.check.contradictions import as_contradiction
+from generator.check.contradictions import unexplained
 from generator.check.elections.ballots import Ballots
 from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
@@ -15,11 +15,13 @@ from generator.core.values.period import Period
 from generator.core.values.proof import CONTRADICTS
 from generator.core.values.resource import Resource
 from generator.core.values.text_layout import STRUCK_TAG
-from generator.subjects.elections.role_rows import head_of
+from generator.subjects.elections.role_rows import by_role, head_of
 from generator.subjects.rules.edition import Edition, is_amendment, read_text, start_field
 
 # Markdown strikes out what is between two pairs of tildes, and plain text puts a stroke on each character.
 _STRUCK = lazy_regex(rf"(?is)(?<!~)~~(?=[^~\s]).+?~~|[\u0335\u0336]|{STRUCK_TAG}")
+# An election's file may be named for the announcement of its candidates or of its result.
+_UNTIL_ANNOUNCED = timedelta(days=31)
 
 
 def document_doubts(resource: Resource) -> Iterator[Finding]:
@@ -32,10 +34,21 @@ def document_doubts(resource: Resource) -> Iterator[Finding]:
         if not is_amendment(resource):
             yield from _doubled_articles(resource)
     elif resource.item.has_check(Ballots):
-        # Only the year is compared, because a file may be named for a later round or the announcement.
-        day = head_of(resource).get("date")
-        if day and day.year != resource.period.start.year:
-            yield _in_another_year(resource, day)
+        yield from _election_date(resource)
+
+
+def _election_date(resource: Resource) -> Iterator[Finding]:
+    """Yield a doubt for a date that is far from the file's name, which may be that of a later round."""
+    day = head_of(resource).get("date")
+    period = resource.period
+    if day is None:
+        return
+    if day.year != period.start.year:
+        yield _outside(resource, day, Period.holding(period.start, "year"))
+    elif not period.start - _UNTIL_ANNOUNCED <= day <= period.end + _UNTIL_ANNOUNCED:
+        rounds = (row for part in resource.parts.values() for row, _line in by_role(part))
+        if all(row.get("date") != period.start for row in rounds):
+            yield _outside(resource, day, period)
 
 
 def _doubled_articles(resource: Resource) -> Iterator[Finding]:
@@ -49,7 +62,7 @@ def _doubled_articles(resource: Resource) -> Iterator[Finding]:
             if any(article) and article == before:
                 place = Place(resource.path, table.lines[row], name)
                 facts = {"columns": name, "line": table.lines[row - 1]}
-                yield from _unexplained(Finding.of("repeated", place, **facts, is_newer=True), resource)
+                yield from unexplained(Finding.of("repeated", place, **facts, is_newer=True), resource)
 
 
 def _struck_words(resource: Resource) -> Iterator[Finding]:
@@ -69,13 +82,6 @@ def _struck_words(resource: Resource) -> Iterator[Finding]:
             return
 
 
-def _unexplained(warning: Finding, resource: Resource) -> Iterator[Finding]:
-    """Yield a contradiction unless a remark explains it. A new warning would be logged as a correction."""
-    doubt = as_contradiction(warning, resource)
-    if doubt is not warning:
-        yield doubt
-
-
 def _edition_dates(edition: Edition) -> Iterator[Finding]:
     resource = edition.resource
     adopted = edition.adopted_on
@@ -84,19 +90,32 @@ def _edition_dates(edition: Edition) -> Iterator[Finding]:
         return
     # Old rules may be filed under the year in which they were first put online.
     if adopted.year > resource.period.end.year:
-        yield _in_another_year(resource, adopted)
+        yield _outside(resource, adopted, Period.holding(resource.period.start, "year"))
     if start and start < adopted:
         name = start_field(resource)
         place = _place(resource, name)
         facts = {"stage": name, "date": start, "previous": _date_field(resource), "previous_date": adopted}
-        yield from _unexplained(Finding.of("date-order", place, **facts, is_newer=True), resource)
+        yield from unexplained(Finding.of("date-order", place, **facts, is_newer=True), resource)
+    stages = [row for part in resource.parts.values() for row, _line in by_role(part) if "stage" in row]
+    later = [row for row in stages if row["date"] and row["date"] > adopted]
+    # Only one stage, the filing, follows the adoption.
+    if len(later) > 1:
+        name = _date_field(resource)
+        facts = {
+            "stage": name,
+            "date": adopted,
+            "previous": later[0]["stage"],
+            "previous_date": later[0]["date"],
+        }
+        yield from unexplained(
+            Finding.of("date-order", _place(resource, name), **facts, is_newer=True), resource
+        )
 
 
-def _in_another_year(resource: Resource, day: date) -> Finding:
+def _outside(resource: Resource, day: date, period: Period) -> Finding:
     name = _date_field(resource)
-    year = Period.holding(resource.period.start, "year")
     advice = _("Correct the date, or name the file for that date")
-    facts = {"column": name, "date": day, "period": year.title, "own_hint": advice, CONTRADICTS: True}
+    facts = {"column": name, "date": day, "period": period.title, "own_hint": advice, CONTRADICTS: True}
     return Finding.of("date-outside", _place(resource, name), **facts, is_newer=True)
 
 

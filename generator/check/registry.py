@@ -35,6 +35,7 @@ from generator.check.arithmetic import (
     own_words,
     repeated_balances,
     repeated_totals,
+    repeated_vouchers,
     row_arithmetic,
     shortened_groups,
     sides,
@@ -131,6 +132,7 @@ TABLE_CHECKS: Checks[[Resource]] = (
     own_words.word_doubts,
     stray_totals.stray_total_findings,
     repeated_totals.repeated_totals,
+    repeated_vouchers.repeated_vouchers,
 )
 
 # These run on each table whose schema states them under ``laws``. An error holds the table back. Continuity,

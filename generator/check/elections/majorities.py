@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from typing import ClassVar
 
 from generator.check.check_context import CheckContext, CheckedRows, cited
+from generator.check.contradictions import NOTE, unexplained
 from generator.check.elections.ballots import MEETING_COUNTS, ROUND_COUNTS, Ballots, VoteCheck
 from generator.check.elections.members import asked_number
 from generator.check.elections.quorum import BODIES, Body, share_words
@@ -60,10 +61,11 @@ class Majority(VoteCheck):
     def check(self, rows: CheckedRows) -> Iterator[Finding]:
         """Yield warnings where the record does not show the majority that the statutes ask for."""
         if self.rounds:
-            form = ElectionForm(self.rounds, results=self.results, elected=self.elected, first=self.first)
+            form = ElectionForm(self.rounds, self.seats, self.results, self.elected, self.first)
             election = read_election(rows.resource, form)
             yield from _turnout(election, self, rows.context)
             yield from _winners(election, self, rows.context)
+            yield from _losers(election, self, rows.context)
         if self.votes:
             yield from _meetings(rows.resource, self, rows.context)
 
@@ -112,6 +114,25 @@ def _winners(election: Election, check: Majority, context: CheckContext) -> Iter
                 rule = template.format(whole=required.whole, share=share_words(required.article))
                 basis = cited(required.article.citation)
                 yield Finding.of("majority-elected", place, rule=rule, votes=candidate.votes, basis=basis)
+
+
+def _losers(election: Election, check: Majority, context: CheckContext) -> Iterator[Finding]:
+    """Yield a doubt for a loser who has the required votes for a seat that stays vacant."""
+    polls = {voting.name: voting for voting in election.rounds}
+    for race in election.races:
+        losers = [candidate for candidate in race.ranking if candidate.outcome and not candidate.has_won]
+        if not race.unfilled or not losers or race.round_name not in polls:
+            continue
+        best, *others = losers
+        required = polls[race.round_name].votes_required(context.statutes)
+        is_tied = any(other.votes == best.votes for other in others)
+        if required and all(threshold.is_met(best.votes) for threshold in required) and not is_tied:
+            place = Place(election.resource.path, best.line)
+            reason = _("A candidate has enough votes for a seat that stays vacant")
+            facts = {"reason": reason, "column": NOTE, "basis": ""}
+            yield from unexplained(
+                Finding.of("required-when", place, **facts, is_newer=True), election.resource
+            )
 
 
 def _meetings(resource: Resource, check: Majority, context: CheckContext) -> Iterator[Finding]:

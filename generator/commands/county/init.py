@@ -183,8 +183,8 @@ def init(
         _print_created(folder, len(FIRST_ITEMS), len(answers.townships))
     if answers is not None and answers.villages:
         text = ngettext(
-            "Created {count} village or community from the list, with slugs based on the pinyin names",
-            "Created {count} villages and communities from the list, with slugs based on the pinyin names",
+            "Created {count} village or community from the list",
+            "Created {count} villages and communities from the list",
             len(answers.villages),
         )
         say(text.format(count=len(answers.villages)))
