@@ -507,7 +507,7 @@ class PackageReader:
         reader = earlier_title_reader(resource, self._shown, self._table_reader(item, file))
         if reader is None:
             return resource
-        from generator.read.books.stored.merged_accounts import ignored_labels
+        from generator.read.books.merged_accounts import ignored_labels
 
         as_published, findings = read_csv(content, file.display_path, reader, village)
         filing = resource.filing._replace(ignored_labels=ignored_labels(table, as_published))

@@ -79,7 +79,7 @@ def _followed(ledgers: Sequence[Resource], book_columns: Sequence[str]) -> Itera
                 ledger = _continued(file, _books(last[file.slug].table, book_columns), closings)
             ledger = _with_shared_books(ledger, earlier)
             if ledger.filing.ignored_labels:
-                from generator.read.books.stored.merged_accounts import with_checked_labels
+                from generator.read.books.merged_accounts import with_checked_labels
 
                 ledger = with_checked_labels(ledger, earlier, labelled)
             files[index] = ledger
@@ -192,7 +192,7 @@ def _with_shared_books(ledger: Resource, earlier: Collection[_Series]) -> Resour
     rows = book_rows(table)
     shared = shared_books(rows, fields, continued, joins_unknown_accounts=table.balances.has_closing_row)
     if ledger.filing.joins_unknown_accounts:
-        from generator.read.books.stored.merged_accounts import with_merge_note
+        from generator.read.books.merged_accounts import with_merge_note
 
         joined = shared_books(rows, fields, continued, joins_unknown_accounts=True)
         ledger = ledger if joined == shared else with_merge_note(ledger)
