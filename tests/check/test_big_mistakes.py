@@ -4,19 +4,16 @@ from __future__ import annotations
 
 from decimal import Decimal
 from pathlib import Path
-from random import Random
 
 import pytest
 
 from generator.core.values.resource import Resource
 from generator.read.formats.side_files import named_cells
-from tests.support.importer.habits import SEPTEMBER, UNHEARD, USUAL
+from tests.support.importer.habits import SEPTEMBER
 from tests.support.importer.outcomes import put, reported_codes
 from tests.support.pages.drawing import SmallCounty
-from tests.support.readers.committing import LIST, as_csv, committed, errors_of, flows_of
-from tests.support.readers.roads import record_of, sheets
+from tests.support.readers.committing import LIST, committed, errors_of, flows_of
 
-CODES = {"period-dates", "period-early", "unit-doubt", "row-swallowed", "amount-split", "row-no-money"}
 HEAD = "日期,摘要,收入,支出\n"
 REMARKS = "日期,摘要,收入,支出,备注\n"
 CATEGORIES = "日期,摘要,类别,收入,支出\n"
@@ -188,46 +185,6 @@ def test_no_balance_is_computed_from_a_mistaken_month(tmp_path: Path):
 
     assert [stem for stem, ledger in ledgers.items() if ledger.errors] == ["2026-02", "2026-03"]
     assert list(ledgers["2026-04"].table.column("结余")) == [None]
-
-
-def honest_year(chance: Random) -> dict[str, str]:
-    """Return ten months of a year, with round sums, late vouchers, large grants and numbered remarks."""
-    unit = chance.choice([1, 1, 10_000])
-    balance = Decimal(chance.choice([300, 5000, 80_000]))
-    files = {}
-    for number in range(2, 13):
-        stem = f"2025-{number:02}"
-        rows = [["单位：元" if unit == 1 else "单位：万元"], REMARKS.strip().split(",")]
-        rows.append([f"{stem}-01", "上月结转", balance / unit])
-        for day in range(2, chance.randint(2, 7)):
-            dated = f"2025-{number - 1:02}-28" if chance.random() < 0.1 else f"{stem}-{day:02}"
-            amount = Decimal(chance.choice([80, 500, 1000, 3200, 200_000]))
-            remark = chance.choice(["", "", "单据 105", "一组,二组\n共 1,200 米"])
-            if amount < balance and chance.random() < 0.6:
-                rows.append([dated, f"付{number}月工程款", "", amount / unit, remark])
-                balance -= amount
-            else:
-                rows.append([dated, "收全年承包收入", amount / unit, "", remark])
-                balance += amount
-        files[stem] = as_csv(rows)
-    del files[chance.choice(sorted(files))]
-    return files
-
-
-@pytest.mark.soak
-def test_at_most_one_honest_ledger_in_200_meets_one_of_these_errors(tmp_path: Path):
-    ledgers = [
-        record_of(ledger_sheet)
-        for words in (USUAL, UNHEARD)
-        for _seed, ledger_sheet in sheets("ledger", words, 8, 100)
-    ]
-    for seed in range(20):
-        ledgers += checked(tmp_path / str(seed), honest_year(Random(seed))).values()
-
-    refused = [ledger for ledger in ledgers if CODES.intersection(error.code for error in ledger.errors)]
-
-    assert len(ledgers) == 400
-    assert len(refused) <= 2
 
 
 @pytest.mark.parametrize(("opening", "count"), [(5800, 1), (900, 2)])

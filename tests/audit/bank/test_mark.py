@@ -23,7 +23,6 @@ PEOPLE = """editors:
 """
 
 
-@pytest.mark.soak
 def test_the_mark_is_published_without_a_correction_and_goes_with_one(tmp_path):
     root, www = lean_sample(tmp_path / "county", "finance"), tmp_path / "www"
     repo, page = Repo(root), www / "current/qingshi/finance/2026-08/index.html"

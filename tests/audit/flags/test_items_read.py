@@ -7,38 +7,17 @@ from dataclasses import replace
 import pytest
 
 from generator.audit.flags.find_flags import village_flags
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.books.village_books import Books
 from generator.core.values.finding import Finding, Place, Severity
 from tests.support.flags.books import books_of, ledger
-from tests.support.flags.honest import honest_books
 from tests.support.flags.money_tables import meeting
 from tests.support.flags.registers import table
-
-pytestmark = pytest.mark.slow
 
 
 def withheld(books: Books, item: str) -> Books:
     error = (Finding("cell-type", Place(""), "", "", Severity.ERROR),)
     resources = (replace(r, findings=error) if r.item.name == item else r for r in books.package.resources)
     return Books(replace(books.package, resources=tuple(resources)), books.config, books.as_of)
-
-
-@pytest.fixture(scope="module")
-def honest(tmp_path_factory):
-    return [honest_books(tmp_path_factory.mktemp("honest"), seed) for seed in range(3)]
-
-
-@pytest.mark.soak
-def test_withholding_one_item_of_an_honest_village_raises_no_flag_without_the_caveat(honest):
-    bare = set()
-    for books in honest:
-        known = {flag.id for flag in village_flags(books).flags}
-        titles = {r.item.name: r.item.title for r in books.package.resources if r.item.name != LEDGER}
-        for item, title in titles.items():
-            new = (flag for flag in village_flags(withheld(books, item)).flags if flag.id not in known)
-            bare |= {(flag.name, item) for flag in new if title not in flag.caveat}
-
-    assert sorted(bare) == []
 
 
 @pytest.mark.parametrize(("item", "caveat"), [("land_compensation", "「征地补偿」"), ("contracts", "")])

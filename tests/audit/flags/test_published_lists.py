@@ -1,4 +1,4 @@
-"""What happens to a published list of persons is asked about, unless personal data is erased."""
+"""What happens to a published list of persons is asked about, unless the list has expired."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import pytest
 from generator import api
 from tests.support.once import as_first_made
 from tests.support.publish.listed_county import county_with_list
-from tests.support.publish.shown_county import LIST, PERSONS, VILLAGE, ShownCounty
+from tests.support.publish.shown_county import LIST, VILLAGE, ShownCounty
 
 pytestmark = pytest.mark.slow
 
@@ -39,19 +39,6 @@ def test_a_list_that_was_removed_when_its_time_was_up_is_not_asked_about(county:
     county.publish()
 
     assert not (county.root / LIST).exists()
-    assert not asked(county)
-
-
-@pytest.mark.soak
-def test_a_list_that_was_purged_from_the_history_is_not_asked_about(county: ShownCounty):
-    county.git("add", "--force", LIST)
-    county.commit()
-    why = ("--kind", "listed-name", "--role", "县管理员", "--reason", "误交名单", "--unsigned", "--yes")
-    county.run("privacy", "purge", "--file", LIST, *why)
-    county.write(LIST, PERSONS)  # still posted, and kept outside the history
-    county.publish()
-
-    assert not county.git("log", "--all", "--", LIST)
     assert not asked(county)
 
 

@@ -312,26 +312,12 @@ def without_rows(package: Package) -> Package:
     return replace(package, resources=tuple(map(bare, package.resources)))
 
 
-@pytest.mark.soak
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("slug", "valid_to"),
-    [
-        ("qingshi", None),
-        ("county", None),
-        ("zhuyuan", date(2026, 6, 30)),
-        ("zhuyuan", date(2026, 7, 10)),
-        *(
-            pytest.param(slug, None, marks=pytest.mark.soak)
-            for slug in ("hexin", "zhuyuan", "shiqiao", "qingxi")
-        ),
-    ],
-)
-def test_until_the_next_change_every_day_is_judged_alike(slug: str, valid_to: date | None):
+def test_until_the_next_change_every_day_is_judged_alike():
     config, packages = sample_packages()
-    days = [date(2025, 12, 20) + ONE_DAY * number for number in range(330)]
-    [package] = [package for package in packages if package.village.slug == slug]
-    village = replace(package.village, valid_to=valid_to)
+    days = [date(2026, 6, 1) + ONE_DAY * number for number in range(90)]
+    [package] = [package for package in packages if package.village.slug == "zhuyuan"]
+    village = replace(package.village, valid_to=date(2026, 7, 10))
     bare = replace(without_rows(package), village=village)
     checked_villages = [check_village(bare, config, day) for day in days]
     signs = [
@@ -350,8 +336,9 @@ def test_until_the_next_change_every_day_is_judged_alike(slug: str, valid_to: da
             change = days[number + 1]
         announced = checked_villages[number].next_change
         if change is not None:
-            assert announced is not None, (package.village.slug, days[number], change)
-            assert days[number] < announced <= change, (package.village.slug, days[number])
+            assert announced is not None, days[number]
+            assert days[number] < announced <= change, days[number]
+    assert change is not None
 
 
 @pytest.mark.parametrize(

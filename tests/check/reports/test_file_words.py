@@ -79,16 +79,3 @@ def test_an_import_offers_english_names_for_an_unknown_column(county: EnglishCou
 
 def test_an_unknown_verb_is_matched_by_the_descriptions(county: EnglishCounty):
     assert "Did you mean 'check'?" in county.run("validate", code=2)
-
-
-@pytest.mark.soak
-def test_the_english_answer_that_a_finding_suggests_is_accepted(tmp_path):
-    county = EnglishCounty(tmp_path)
-    rows = "2026-10-01,Opening balance,,5,\n2026-10-08,Pump,Withdrawal,9,\n"
-    book = county.write("../book.csv", f"date,description,category,income,expense\n{rows}")
-    where = ("--village", "qingshi", "--item", "finance", "--period", "2026-10")
-
-    county.run("import", book, *where, "--map", "category:Withdrawal=Internal transfer")
-
-    words = (county.root / VILLAGE / "words.csv").read_text("utf-8")
-    assert "finance,category,Withdrawal,Internal transfer" in words

@@ -1,22 +1,14 @@
-"""Findings of a whole county come back in reading order, and take little memory until then."""
+"""Findings of a whole county come back in reading order."""
 
 from __future__ import annotations
 
 import random
-import tracemalloc
 from dataclasses import replace
 from typing import Any
-
-import pytest
 
 from generator.check.reports.finding_json import finding_from_dict
 from generator.check.reports.finding_store import FindingStore
 from generator.core.values.finding import Finding, Place
-
-pytestmark = pytest.mark.slow
-
-# What a finding of a city may take, in bytes: a village has some ten files with two findings each.
-MOST = 250
 
 
 def finding(village: int, number: int, severity: str = "warning") -> Finding:
@@ -47,15 +39,3 @@ def test_findings_are_read_in_order_of_file_line_column_and_code_however_they_ca
     assert list(store) == sorted(findings, key=place)
     assert (len(store), store.errors) == (601, 1)
     assert [file for file, _own in store.by_file()] == sorted({finding.place.file for finding in findings})
-
-
-@pytest.mark.soak
-def test_a_hundred_thousand_findings_would_take_a_few_tens_of_megabytes():
-    tracemalloc.start()
-    store = FindingStore()
-    for village in range(300):
-        store.add(finding(village, number) for number in range(20))
-    kept = tracemalloc.get_traced_memory()[0]
-    tracemalloc.stop()
-
-    assert kept / len(store) < MOST

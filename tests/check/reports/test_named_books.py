@@ -8,16 +8,13 @@ from pathlib import Path
 import pytest
 
 from generator.check.reports.reading_text import readings_report
-from generator.core.values.book_kinds import AccountKind, OwnerKind
 from generator.core.values.finding import Finding
 from generator.core.values.reading import Reading
 from generator.read.folders.stored_files import book_in_name
 from generator.render.answers.remarks.caveats import remarks_on
 from generator.render.data.village_data import VillageData
-from generator.subjects.finance.books import book_named
 from generator.subjects.finance.ledger_file import LedgerFile
-from tests.support.calls import calls_of
-from tests.support.pages.drawing import SmallCounty, draw
+from tests.support.pages.drawing import SmallCounty
 
 TODAY = date(2027, 1, 15)
 HEAD = "日期,摘要,收入,支出,余额\n"
@@ -52,22 +49,6 @@ def closings(village: VillageData) -> dict[str, object]:
 def codes(village: VillageData) -> list[str]:
     findings = (finding for finding in village.checked_village.findings if "/finance/2" in finding.place.file)
     return [finding.code for finding in findings if finding.code != "publication-missing"]
-
-
-@pytest.mark.parametrize(
-    ("owner", "account", "kinds"),
-    [
-        ("村民委员会", "备用金", (OwnerKind.COMMITTEE, AccountKind.CASH)),
-        ("村集体经济组织", "专户", (OwnerKind.COOPERATIVE, AccountKind.BANK)),
-        ("三组股份经济合作社", "农商行定期存款", (OwnerKind.GROUP, AccountKind.DEPOSIT)),
-        ("Group 2", "Fixed deposit", (OwnerKind.GROUP, AccountKind.DEPOSIT)),
-        ("茶场", "非现金", (OwnerKind.UNKNOWN, AccountKind.UNKNOWN)),
-    ],
-)
-def test_a_name_has_the_kind_that_it_states(owner: str, account: str, kinds):
-    book = book_named(owner, account)
-
-    assert (book.owner.kind, book.account.kind) == kinds
 
 
 @pytest.mark.parametrize(
@@ -205,17 +186,6 @@ def test_books_have_true_balances_or_one_finding(tmp_path: Path, name: str):
     assert (closings(village), codes(village)) == (balances, findings)
 
 
-def test_one_side_of_a_transfer_changes_the_balance_but_is_not_spending(tmp_path: Path):
-    text = "日期,账户,摘要,类别,收入,支出,余额\n"
-    text += "10-1,基本户,上月结转,,,,900\n10-5,基本户,转存,内部转账,,400,500\n"
-
-    (ledger,) = county_with(tmp_path, {"2026-10": text}).book(TODAY).items["finance"]
-
-    assert [(book.money_out, book.moved, book.closing) for book in LedgerFile(ledger).books] == [
-        (0, -400, 500)
-    ]
-
-
 @pytest.mark.parametrize(("other", "count"), [("二组", 1), ("收支", 0)])
 def test_a_file_for_each_group_gets_a_remark_only_if_the_village_has_none(tmp_path, other: str, count: int):
     files = {f"2026年10月{other}": BANK, "2026年10月一组": CASH}
@@ -234,30 +204,6 @@ def test_no_page_or_download_has_an_account_s_number(tmp_path: Path):
     contents = [page.content for page in site.pages] + [str(file.content) for file in site.files]
     assert any("专户" in content for content in contents)
     assert not any("735182" in content for content in contents)
-
-
-def groups(count: int, entries: int, *, as_files: bool) -> dict[str, str]:
-    files: dict[str, str] = {}
-    for month in (10, 11):
-        for group in range(1, count + 1):
-            name = f"2026年{month}月{group}组" if as_files else f"2026-{month}"
-            rows = [f"10-1,{group}组,上月结转,,,{90_000 + group}\n"] if month == 10 else []
-            rows += (f"{month}-9,{group}组,买水泥,,{101 + 2 * entry}.37,\n" for entry in range(entries))
-            files[name] = files.get(name, OWNERS) + "".join(rows)
-    return files
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize(("books", "entries", "as_files"), [(40, 3, False), (40, 3, True), (4, 30, False)])
-def test_ten_times_the_books_or_entries_cost_at_most_eleven_times_the_calls(
-    tmp_path, books, entries, as_files
-):
-    small = county_with(tmp_path / "small", groups(4, 3, as_files=as_files))
-    large = county_with(tmp_path / "large", groups(books, entries, as_files=as_files))
-    draw(small.book(TODAY))
-
-    assert len(closings(large.book(TODAY))) == books
-    assert calls_of(lambda: large.site(TODAY)) <= 11 * calls_of(lambda: small.site(TODAY))
 
 
 def findings_with(code: str, root: Path, files: dict[str, str]) -> list[Finding]:

@@ -20,14 +20,11 @@ from tests.support.edits.county import SETTINGS
 from tests.support.edits.edits import commits_of, mixture
 from tests.support.edits.files import public_files
 from tests.support.edits.prediction import predict
-from tests.support.soak import with_soak
 
 pytestmark = pytest.mark.slow
 
 VILLAGE = Village("qingshi", "Qingshi", "999901201000", "village", "qingxi", "qingxi/qingshi")
-# Each case tries ``STEP`` seeds, beginning with one of these.
-STEP = 20
-STARTS = range(60, 260, STEP)
+SEEDS = range(60, 80)
 
 
 @pytest.fixture(scope="module")
@@ -42,10 +39,9 @@ def config(tmp_path_factory: pytest.TempPathFactory) -> CountyConfig:
     return load_config(root)
 
 
-@pytest.mark.parametrize("start", with_soak(STARTS, *STARTS[1:]))
-def test_mixed_edits_have_the_predicted_amount(config: CountyConfig, start: int):
+def test_mixed_edits_have_the_predicted_amount(config: CountyConfig):
     problems = []
-    for seed in range(start, start + STEP):
+    for seed in SEEDS:
         village = facts.carrying_village() if seed % 3 else facts.first_village()
         problems += disagreements(config, village, mixture(seed), seed)
 

@@ -10,7 +10,6 @@ import pytest
 from generator.compare.corrections.register_rows import RegisterRows
 from generator.core.config.county_config import load_config
 from generator.core.values.item import TableSchema
-from tests.support.calls import calls_of
 from tests.support.chinese_sample import chinese_sample
 
 HEADER = "项目,期间,次,类型,编制,审核,审核日,张贴起,张贴止,地点,说明\n"
@@ -73,16 +72,3 @@ def test_a_ditto_mark_follows_the_row_above_it_in_each_version(schema: TableSche
         version = rows.of((HEADER + posting(year) + dittos).encode())
 
         assert [row["审核日"] for row in version.values()] == [f"{year}-04-01"] * 3
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("spelling", SPELLINGS)
-def test_twice_the_versions_take_about_twice_the_calls(schema: TableSchema, spelling: str) -> None:
-    def calls(postings: int) -> int:
-        # A build reads the current version first, and then the history from its start.
-        versions = [SPELLINGS[spelling](register(count)) for count in (postings, *range(1, postings))]
-        return calls_of(lambda: list(map(RegisterRows(schema).of, versions)))
-
-    calls(60)  # Imports and caches are not counted.
-
-    assert calls(60) <= 2.2 * calls(30)

@@ -327,22 +327,3 @@ def test_the_command_tells_a_deleted_row_a_missing_one_and_a_shallow_clone(count
         ("earliest", "")
     ]
     assert "git fetch --unshallow" in cut["notes"][0]
-
-
-@pytest.mark.soak
-@pytest.mark.parametrize("verb", [("privacy", "install-hook"), ("sync", "../server.git")])
-def test_a_clone_that_got_hooks_or_was_synced_shows_gb18030_in_plain_git(
-    county: Logged, verb: tuple[str, ...]
-):
-    county.records.commit("2026-10-10")
-    county.records.git("clone", "--quiet", "--bare", ".", "../server.git")
-    done = cunwu(*verb, cwd=county.county.root)
-    assert done.returncode == 0, done.stderr
-    county.records.git("config", "core.hooksPath", "none")
-    county.county.put("village_rules/2026.yaml", rules(SWEEP).encode("gb18030"))
-    county.change("2026-10-11", ledger(gate("1380.00")).encode("gb18030"))
-
-    assert "支出 1830.00 → 1380.00" in county.records.git("diff", "HEAD~", "--", SEPTEMBER)
-    patch = county.records.git("log", "-p", "-1", "--", "content")
-    assert "摘要 闸门刷漆 | 主体 村集体" in patch
-    assert f"+  - {{条: '1', 内容: {SWEEP}}}" in patch

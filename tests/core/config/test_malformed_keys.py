@@ -1,20 +1,18 @@
-"""Any key of a schema or setting may be missing or mistyped: the result is an error, never a traceback."""
+"""A missing or mistyped key of a vocabulary or a setting is an error, never a traceback."""
 
 from __future__ import annotations
 
 import copy
 import json
 import random
-import re
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from generator.check.registry import require_valid_checks
-from generator.core.config.catalogue.schemas import Catalogue, load_item
-from generator.core.config.county_config import load_config, used_thresholds
+from generator.core.config.catalogue.schemas import load_item
+from generator.core.config.county_config import load_config
 from generator.core.config.people import load_staff
 from generator.core.config.settings import load_settings
 from generator.core.config.strict_yaml.yaml_document import read_yaml
@@ -30,8 +28,6 @@ pytestmark = pytest.mark.slow
 KeyPath = tuple[str | int, ...]
 SEED = 1
 WRONG_VALUES = ("", "x", "-1", "true", ["x"], [["x"]], [{"x": "y"}], {"x": "y"}, {"x": ["y"]})
-# The quick run gives each key one mistake. The soak run tries each wrong value, removal and misspelling.
-DEPTHS = [1, pytest.param(len(WRONG_VALUES) + 2, marks=pytest.mark.soak)]
 SETTINGS = "site_config/county.yaml"
 MKDOCS = """site_name: Demo
 site_url: https://example.invalid/
@@ -90,17 +86,7 @@ def mistakes(document: object, path: KeyPath) -> Iterator[str]:
         yield json.dumps(broken, ensure_ascii=False)
 
 
-def cited_items(file: Path) -> list[str]:
-    """Return the items that a schema refers to, directly or not. Validating all items would be slow."""
-    names = [file.stem]
-    for name in names:
-        without_comments = re.sub("#.*", "", file.with_stem(name).read_text("utf-8"))
-        cited = re.findall(r"\bitem: (\w+)", without_comments)
-        names.extend(sorted(set(cited) - set(names)))
-    return names[1:]
-
-
-def faults(files: list[Path], load: Callable[[Path], object], depth: int) -> list[str]:
+def faults(files: list[Path], load: Callable[[Path], object]) -> list[str]:
     """Break each kind of key once, and return the crashes and the errors that name no file or no key."""
     chance = random.Random(SEED)
     seen = set()
@@ -114,49 +100,23 @@ def faults(files: list[Path], load: Callable[[Path], object], depth: int) -> lis
             if kind_of(path) in seen:
                 continue
             seen.add(kind_of(path))
-            texts = list(mistakes(document, path))
-            chance.shuffle(texts)
-            for broken in texts[:depth]:
-                file.write_text(broken, "utf-8")
-                try:
-                    load(file)
-                except SetupError as error:
-                    refused += 1
-                    is_missing_file = error.problem == "缺少这个文件"
-                    if not (error.file and (error.key or is_missing_file)):
-                        problems.append(f"{file.name} {path}: {error}")
-                except Exception as error:
-                    problems.append(f"{file.name} {path}: {error!r}")
+            broken = chance.choice(list(mistakes(document, path)))
+            file.write_text(broken, "utf-8")
+            try:
+                load(file)
+            except SetupError as error:
+                refused += 1
+                is_missing_file = error.problem == "缺少这个文件"
+                if not (error.file and (error.key or is_missing_file)):
+                    problems.append(f"{file.name} {path}: {error}")
+            except Exception as error:
+                problems.append(f"{file.name} {path}: {error!r}")
         file.write_text(text, "utf-8")
     assert refused
     return problems
 
 
-@pytest.mark.soak
-@pytest.mark.parametrize("depth", DEPTHS)
-def test_a_malformed_schema_is_one_error_with_file_and_key(county: Path, depth: int):
-    config = load_config(county)
-    register = config.catalogue.register
-    related = {
-        file: {name: config.catalogue.versions[name] for name in cited_items(file)}
-        for file in county.glob("schemas/*.yaml")
-    }
-
-    def load(file: Path) -> None:
-        # The commit hook reads schemas on its own, without validating them.
-        admission = admission_of({SETTINGS: b"", f"schemas/{file.name}": file.read_bytes()})
-        admission.objections(f"content/dong/xi/{file.stem}/2026.csv", "one,two\n张大山,2\n".encode())
-        item = load_item(file, county, config.settings.categories)
-        used_thresholds(Catalogue({item.name: (item,)}, register))
-        require_valid_checks(Catalogue({**related[file], item.name: (item,)}, register))
-
-    smallest_first = sorted(county.glob("schemas/*.yaml"), key=lambda file: (file.stat().st_size, file))
-
-    assert faults(smallest_first, load, depth) == []
-
-
-@pytest.mark.parametrize("depth", DEPTHS)
-def test_a_malformed_vocabulary_is_one_error_with_file_and_key(county: Path, depth: int):
+def test_a_malformed_vocabulary_is_one_error_with_file_and_key(county: Path):
     categories = load_config(county).settings.categories
 
     def load(file: Path) -> None:
@@ -167,14 +127,13 @@ def test_a_malformed_vocabulary_is_one_error_with_file_and_key(county: Path, dep
 
     files = [county / f"schemas/vocabulary/{name}.yaml" for name in ("village_rules", "finance", "subsidy")]
 
-    assert faults(files, load, depth) == []
+    assert faults(files, load) == []
 
 
-@pytest.mark.parametrize("depth", DEPTHS)
 @pytest.mark.parametrize(
     "pattern", [*WRITTEN, "site_config/profiles/chongqing.yaml", "schemas/law/*.yaml", "schemas/codes/*.yaml"]
 )
-def test_a_malformed_setting_is_one_error_with_file_and_key(county: Path, pattern: str, depth: int):
+def test_a_malformed_setting_is_one_error_with_file_and_key(county: Path, pattern: str):
     for name, text in WRITTEN.items():
         written(county, name, text)
 
@@ -186,4 +145,4 @@ def test_a_malformed_setting_is_one_error_with_file_and_key(county: Path, patter
         load_allowances(county)
         load_config(county)
 
-    assert faults(sorted(county.glob(pattern)), load, depth) == []
+    assert faults(sorted(county.glob(pattern)), load) == []

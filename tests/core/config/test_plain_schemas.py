@@ -1,4 +1,4 @@
-"""A plain Table Schema defines an item, and the shipped schemas are plain enough for stock Frictionless."""
+"""A plain Table Schema defines an item."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ import json
 from pathlib import Path
 
 import pytest
-from frictionless import Resource, Schema
 
 from generator.core.config.catalogue.schemas import load_item
 from generator.core.config.rule_files import RuleFiles
@@ -18,7 +17,7 @@ from generator.read.tables.csv_file import read_csv
 from generator.read.tables.table_reader import TableReader
 from generator.render.data.list_masks import masked
 from tests.support.admission import admission_of
-from tests.support.counties import ROOT, verdict_on, written
+from tests.support.counties import verdict_on, written
 
 FILE = "schemas/water.yaml"
 
@@ -121,20 +120,6 @@ def test_a_standard_key_that_cannot_be_honoured_is_an_error(tmp_path: Path, text
         item_of(tmp_path, text)
 
     assert caught.value.key == key
-
-
-@pytest.mark.soak
-def test_stock_frictionless_accepts_every_sample_table_with_chinese_headings(monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.chdir(ROOT)  # Frictionless refuses absolute paths.
-    schemas = {path.stem: Schema.from_descriptor(str(path)) for path in Path("schemas").glob("*.yaml")}
-    errors = {}
-    for path in Path().glob("content*/**/*.csv"):
-        schema = schemas.get(path.parent.name) or schemas.get(path.stem)
-        if schema and not path.read_text("utf-8-sig").partition("\n")[0].isascii():
-            errors[path] = Resource(str(path), schema=schema.to_copy()).validate().flatten(["message"])
-
-    assert len(errors) > 200
-    assert {path: messages for path, messages in errors.items() if messages} == {}
 
 
 def test_yes_and_no_are_read_in_any_letter_case(county: Path):

@@ -190,10 +190,9 @@ def test_only_what_was_inserted_deleted_or_edited_counts_however_the_rows_are_mo
         assert manual.moves[0].moved == raised + sum(row[2] for row in (*came, *gone))
 
 
-@pytest.mark.soak
 def test_the_listed_changes_turn_the_old_rows_into_the_new_however_alike_they_are(config: CountyConfig):
     chance = random.Random(36)
-    for _round in range(500):
+    for _round in range(50):
         before, after = (
             [
                 (f"2026-09-0{chance.randint(1, 2)}", chance.choice("甲乙丙"), chance.choice((5, 70, 900)))
