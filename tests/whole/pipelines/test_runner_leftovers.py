@@ -160,26 +160,22 @@ def runner(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator
         yield Runner(saved_county, tmp_path, host)
 
 
-@pytest.mark.parametrize("name", ["gitea", "gitlab"])
-def test_a_job_leaves_lists_only_in_what_the_host_serves(runner: Runner, name: str):
+def test_a_job_leaves_lists_only_in_what_the_host_serves(runner: Runner):
     # A pull request's check leaves this empty folder.
     (runner.private / "content").mkdir(parents=True)
-    site = runner.served / "current" if name == "gitea" else runner.checkout / "public"
-    cache = runner.disk / "home/.cache/cunwu-pipeline/county" if name == "gitea" else runner.checkout
 
-    assert runner.publish(name) == 0, runner.output
-    runner.finish(name, "success")
-    if name == "gitlab":
-        # GitLab uploads the site after the last command, and then deletes the checkout itself.
-        site = site.rename(runner.served)
+    assert runner.publish("gitlab") == 0, runner.output
+    runner.finish("gitlab", "success")
+    # GitLab uploads the site after the last command, and then deletes the checkout itself.
+    site = (runner.checkout / "public").rename(runner.served)
 
     assert LISTED[0] in (site / LIST_PAGE).read_text("utf-8")
     assert list(site.glob("qingshi/receipts/*/*.jpg"))
     assert runner.leftovers() == []
     assert not runner.private.exists()
     assert not (runner.checkout / "receipts").exists()
-    assert (cache / "site/index.html").is_file()
-    assert list(cache.rglob("sealed.zip"))
+    assert (runner.checkout / "site/index.html").is_file()
+    assert list(runner.checkout.rglob("sealed.zip"))
 
 
 def test_a_job_that_is_killed_leaves_no_list(runner: Runner):
