@@ -21,7 +21,12 @@ from tests.support.subsidy_year.county import SubsidyCounty, make_county
 from tests.support.subsidy_year.observed import SchemePage, batch_totals, files_in, names_by_file, names_in
 from tests.support.subsidy_year.truth import Batch, Step, export_text, plan_year
 
-SEEDS = range(2)
+# CI takes the part of a year from the spring's lists to December, which has every kind of event.
+YEARS = {
+    "part of seed 0": list(plan_year(0))[2:-1],
+    "seed 1": list(plan_year(1)),
+    "seed 2": list(plan_year(2)),
+}
 
 
 class HostedCounty(SubsidyCounty):
@@ -111,12 +116,12 @@ def assert_names_only_on(on_display: Iterable[Batch], files: Mapping[str, bytes]
         assert names <= next(public_names, set()), path
 
 
-@pytest.mark.parametrize("seed", with_soak(SEEDS, *SEEDS[1:]))
-def test_every_publication_of_a_year_agrees_with_the_truth(county, monkeypatch, seed):
+@pytest.mark.parametrize("year", with_soak(YEARS, "seed 1", "seed 2"))
+def test_every_publication_of_a_year_agrees_with_the_truth(county, monkeypatch, year):
     merged: dict[str, Batch] = {}
     last_days: dict[str, date] = {}
     corrected: list[str] = []
-    for step in plan_year(seed):
+    for step in YEARS[year]:
         print(step.day)  # A failure shows how far the year got.
         set_clock(monkeypatch, step.day)
         county.take(step)
