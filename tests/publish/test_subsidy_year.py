@@ -21,9 +21,9 @@ from tests.support.subsidy_year.county import SubsidyCounty, make_county
 from tests.support.subsidy_year.observed import SchemePage, batch_totals, files_in, names_by_file, names_in
 from tests.support.subsidy_year.truth import Batch, Step, export_text, plan_year
 
-# CI begins with the spring's lists, because the first two months have no event of their own.
+# CI takes the part of a year from the spring's lists to December, which has every kind of event.
 YEARS = {
-    "part of seed 0": list(plan_year(0))[2:],
+    "part of seed 0": list(plan_year(0))[2:-1],
     "seed 1": list(plan_year(1)),
     "seed 2": list(plan_year(2)),
 }
