@@ -7,7 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.counties import changed, county_at, verdict_on
+from tests.support.checks.reused_config import quick_verdict
+from tests.support.counties import changed, county_at
 
 VILLAGE = "content/dong/xi"
 
@@ -23,6 +24,6 @@ def spoilt(county: Path) -> Callable[..., list[str]]:
 
     def spoil(file: str, *edits: tuple[str, str]) -> list[str]:
         changed(county, f"{VILLAGE}/{file}", *edits)
-        return [line.removeprefix(f"{VILLAGE}/") for line in verdict_on(county).lines]
+        return [line.removeprefix(f"{VILLAGE}/") for line in quick_verdict(county).lines]
 
     return spoil

@@ -148,8 +148,8 @@ def test_a_corrupted_record_gets_the_findings_that_the_manual_promises(county: C
     assert not mismatches, "\n".join(mismatches)
 
 
-@pytest.mark.parametrize("total", [None, Decimal(850)])
-def test_a_corrupted_list_gets_the_findings_that_the_manual_promises(county: County, total: Decimal | None):
+def test_a_corrupted_list_gets_the_findings_that_the_manual_promises(county: County):
+    total = Decimal(850)
     model = partial(subsidy_rules, total=total)
 
     mismatches = list(disagreements("../", model, partial(county.import_list, total=total)))

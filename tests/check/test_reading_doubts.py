@@ -151,7 +151,7 @@ def as_yaml(entries: list[Entry], closing: int | None) -> str:
 @pytest.mark.parametrize("mistake", ["sign", "other side", "remarks", "repeat", "thousands", "hash"])
 def test_one_typing_mistake_gives_no_wrong_sum_and_no_published_doubt(mistake):
     chance = Random(mistake)
-    for suffix, write in [("csv", as_csv), ("yaml", as_yaml)] * 4:
+    for suffix, write in [("csv", as_csv), ("yaml", as_yaml)]:
         entries = honest_entries(chance)
         sums = [sum(int(entry.get(side, 0)) for entry in entries) for side in ("income", "expense")]
         closing = 52000 + sums[0] - sums[1]

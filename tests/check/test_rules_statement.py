@@ -9,7 +9,8 @@ import pytest
 from generator.check.registry import require_valid_checks
 from generator.core.config.county_config import load_config
 from generator.core.values.finding import SetupError
-from tests.support.counties import changed, county_at
+from tests.support.checks.few_schemas import county_with_few_schemas
+from tests.support.counties import changed
 
 TIES, FIGURES, MATTERS = "schemas/ties.yaml", "schemas/figures.yaml", "schemas/matters.yaml"
 TEAM, GRANTS = "schemas/team.yaml", "schemas/grants.yaml"
@@ -98,7 +99,7 @@ BEFORE = (
 def test_a_rule_that_cannot_be_checked_is_refused_with_the_reason(
     tmp_path: Path, file: str, law: str, right: str, wrong: str, reason: str
 ):
-    root = county_at(tmp_path)
+    root = county_with_few_schemas(tmp_path)
     text = (root / file).read_text(encoding="utf-8")
     assert right in text, right
     (root / file).write_text(text.replace(right, wrong, 1), encoding="utf-8")
@@ -111,7 +112,7 @@ def test_a_rule_that_cannot_be_checked_is_refused_with_the_reason(
 
 def test_the_share_of_an_article_is_written_as_a_fraction(tmp_path: Path):
     law = "schemas/law/TEST.yaml"
-    root = changed(county_at(tmp_path), law, ("share: 2/3", "share: 三分之二"))
+    root = changed(county_with_few_schemas(tmp_path), law, ("share: 2/3", "share: 三分之二"))
 
     with pytest.raises(SetupError, match="应写成 2/3") as caught:
         load_config(root)

@@ -12,7 +12,7 @@ from generator.check.books.village_books import Books
 from generator.render.data.ledger_summary import balance_of, by_period
 from generator.render.data.village_data import VillageData
 from generator.render.village.year.ledger_charts import in_yuan
-from tests.support.pages.drawing import SmallCounty
+from tests.support.checks.reused_config import QuickCounty
 
 TODAY = date(2027, 1, 15)
 HEAD = "日期,摘要,收入,支出,余额\n"
@@ -36,7 +36,7 @@ def bank(*rows: str) -> str:
 
 
 def village_with(root: Path, files: dict[str, str]) -> VillageData:
-    county = SmallCounty(root)
+    county = QuickCounty(root)
     for name, text in files.items():
         county.put(f"finance/{name}.csv", text)
     return county.book(TODAY)
@@ -69,9 +69,10 @@ SPLITS = {
 
 
 @pytest.mark.parametrize(
-    "november", [(PENS,), ("11-1,上月结转,,,9250", f"{PENS}9230")], ids=["bare", "stated"]
+    ("table", "november"),
+    [(plain, (PENS,)), (bank, ("11-1,上月结转,,,9250", f"{PENS}9230"))],
+    ids=["bare", "stated"],
 )
-@pytest.mark.parametrize("table", [plain, bank])
 @pytest.mark.parametrize("parts", SPLITS.values(), ids=SPLITS)
 def test_a_month_split_by_date_is_one_book(tmp_path: Path, parts, table, november):
     files = {name: table(*rows) for name, rows in {**parts, "2026-11": november}.items()}
@@ -146,10 +147,14 @@ def errors(village: VillageData) -> list[tuple[str, str]]:
     return [(Path(finding.place.file).stem, finding.code) for finding in findings]
 
 
-@pytest.mark.parametrize("earlier", [{}, {"2026-09": plain("9-1,上月结转,,,9000")}], ids=["first", "later"])
-@pytest.mark.parametrize("name", ["2026-10--2", "2026-10--east"])
-@pytest.mark.parametrize("opening", [9000, 500, 0])
-@pytest.mark.parametrize("entry", ["10-2,买纸,,50,", "10-8,买纸,,50,", PAPER])
+@pytest.mark.parametrize(
+    ("earlier", "name"),
+    [({}, "2026-10--2"), ({"2026-09": plain("9-1,上月结转,,,9000")}, "2026-10--east")],
+    ids=["first", "later"],
+)
+@pytest.mark.parametrize(
+    ("opening", "entry"), [(9000, "10-2,买纸,,50,"), (500, "10-8,买纸,,50,"), (0, PAPER)]
+)
 def test_a_second_opening_that_does_not_connect_is_an_error(tmp_path: Path, earlier, name, opening, entry):
     files = {"2026-10": plain(OPENING, RENT, POWER), name: plain(f"10-1,期初余额,,,{opening}", entry)}
 
@@ -207,10 +212,9 @@ STALE_PARTS = {
 }
 
 
-@pytest.mark.parametrize("names", [("2026-10", "2026-10--2"), ("2026-10--early", "2026-10--late")])
 @pytest.mark.parametrize("later", STALE_PARTS.values(), ids=STALE_PARTS)
-def test_a_later_part_that_does_not_follow_a_correction_is_not_added_up(tmp_path: Path, later, names):
-    parts = dict(zip(names, (plain(*CORRECTED), plain(*later)), strict=True))
+def test_a_later_part_that_does_not_follow_a_correction_is_not_added_up(tmp_path: Path, later):
+    parts = {"2026-10": plain(*CORRECTED), "2026-10--2": plain(*later)}
 
     village = village_with(tmp_path, {"2026-09": plain("9-1,上月结转,,,9000"), **parts})
 

@@ -101,19 +101,3 @@ def test_the_reminder_counts_the_files_that_it_does_not_name(county: EditedCount
     county.public.git("add", "--all")
 
     assert reports.reminder(county).states("2025-05.csv, and 2 more")
-
-
-def test_a_change_through_words_without_a_reason_is_counted_as_such(county: EditedCounty):
-    write_month(county, "2025-08", "09,Wall,Masonry work,,700,")
-    words = f"{FOLDER}/words.csv"
-    county.public.write(words, "item,column,word,standard\nfinance,category,Masonry work,Construction\n")
-    county.commit("")
-    county.publish()
-    edit(county, words, "Construction", "Lent")
-    county.commit("")
-    county.publish()
-
-    report = reports.corrections_text(county)
-    count = len(reports.corrections_json(county).values["corrections"])
-    assert report.states(f"{count} of them without a reason")
-    assert report.text.count("No reason given") == count

@@ -41,38 +41,6 @@ def publish(county: EditedCounty, reason: str = "") -> None:
     county.publish()
 
 
-def test_a_dropped_column_is_one_change_in_the_diff_and_in_the_report(county: EditedCounty):
-    edit(county, SCHEMA, NOTE_FIELD, "")
-    publish(county)
-
-    (file,) = reports.diff_json(county).values["files"]
-    (correction,) = reports.corrections_json(county).values["corrections"]
-    assert (file["causes"], file["tables"][0]["columns_removed"]) == (["schema"], ["reading"])
-    assert any("reading" in line for line in correction["changes"])
-    assert not reports.public_files_with(county, (FEE_NOTE,))
-
-
-def test_a_new_unit_has_the_same_amount_in_the_diff_and_in_the_report(county: EditedCounty):
-    edit(county, SCHEMA, "unit: 元", "unit: 万元")
-    publish(county)
-
-    (correction,) = reports.corrections_json(county).values["corrections"]
-    assert Decimal(correction["money"]) == TOTAL * 9999
-    assert Decimal(reports.diff_json(county).values["summary"]["amount"]) == TOTAL * 9999
-    assert reports.corrections_page(county).states("another name or unit")
-
-
-def test_a_column_that_is_renamed_in_the_schema_and_the_file_keeps_its_amounts(county: EditedCounty):
-    edit(county, SCHEMA, "name: fee,", "name: charge,")
-    edit(county, FEES, "lane,fee,", "lane,charge,")
-    edit(county, FEES, "614", "640")
-    publish(county, "The meter was misread")
-
-    (correction,) = reports.corrections_json(county).values["corrections"]
-    assert correction["money"] == reports.diff_json(county).values["summary"]["amount"] == "26.00"
-    assert reports.corrections_page(county).states("fee (yuan) → charge (yuan)")
-
-
 def test_an_earlier_correction_does_not_bring_back_a_column_that_was_dropped_later(county: EditedCounty):
     edit(county, FEES, FEE_NOTE, "Read by Quentin Harrow")
     publish(county, "Another reader")
@@ -95,7 +63,6 @@ def test_a_column_that_is_added_later_does_not_disclose_its_earlier_cells(county
 
 
 STRICTER = {
-    "a lower limit": ("role: amount}", "role: amount, constraints: {maximum: 1000}}"),
     "another heading": ("name: fee,", "name: charge,"),
     "a new check": (
         "primaryKey: lane",

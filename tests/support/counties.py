@@ -126,7 +126,11 @@ def written(root: Path, file: str, text: str) -> Path:
 
 def verdict_on(root: Path, as_of: date = AS_OF) -> Verdict:
     """Return what ``check`` finds in the county at ``root``; raises SetupError."""
-    config = load_config(root)
+    return verdict_with(load_config(root), as_of)
+
+
+def verdict_with(config: CountyConfig, as_of: date) -> Verdict:
+    """Return what ``check`` finds in the county whose configuration is loaded."""
     require_valid_checks(config.catalogue)
     county = walk_county(config)
     package_reader = PackageReader(config)

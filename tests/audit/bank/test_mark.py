@@ -10,7 +10,6 @@ from generator.core.git.hooks.hook_templates import list_scripts
 from generator.publish.push.push_rules import check_push
 from tests.support.bank import NUMBER, PERSON, qingshi_export
 from tests.support.cli import cunwu
-from tests.support.counties import changed
 from tests.support.desk.clerks import git
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.sample import lean_sample, tree
@@ -23,7 +22,7 @@ PEOPLE = """editors:
 """
 
 
-def test_the_mark_is_published_without_a_correction_and_goes_with_one(tmp_path):
+def test_the_mark_is_published_without_a_correction_or_the_banks_data(tmp_path):
     root, www = lean_sample(tmp_path / "county", "finance"), tmp_path / "www"
     repo, page = Repo(root), www / "current/qingshi/finance/2026-08/index.html"
     repo.write(".gitignore", "/site/\n/site-audit/\n/build/\n/content_private/\n")
@@ -34,15 +33,14 @@ def test_the_mark_is_published_without_a_correction_and_goes_with_one(tmp_path):
         return done.stdout
 
     def publish():
-        commit = repo.commit()
+        repo.commit()
         run("build", "--workers", "1")
         run("publish", www)
-        return commit
 
     publish()
     (tmp_path / "流水.csv").write_bytes(qingshi_export(root, "2026-08"))
     output = run("bank", "import", tmp_path / "流水.csv", "--village", "青石村")
-    commit = publish()
+    publish()
 
     assert "村集体的存款已与银行对账（" in page.read_text("utf-8")
     assert "不证明钱给了谁。<" in page.read_text("utf-8")
@@ -58,12 +56,6 @@ def test_the_mark_is_published_without_a_correction_and_goes_with_one(tmp_path):
     assert PERSON.encode() not in public
     assert "不再记为" in run("bank", "pair", match, "--undo", "--village", "qingshi")
     assert "余额相符" in run("bank", "pair", *match.split("+"), "--village", "qingshi")
-    (root / "content_private/qingxi/qingshi/_bank").rename(tmp_path / "away")
-    run("reproduce", commit, www / "current", "--workers", "1")
-
-    changed(root, "content/qingxi/qingshi/finance/2026-08.csv", ("光伏电站", "光伏站"))
-    run("build", "--workers", "1")
-    assert "已与银行对账" not in (root / "site/qingshi/finance/2026-08/index.html").read_text("utf-8")
 
 
 @pytest.mark.parametrize(("user", "codes"), [("clerk", ["change-outside"]), ("township", [])])

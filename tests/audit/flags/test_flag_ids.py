@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Iterator
 from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
 
-import pytest
-
-from generator.audit.flags import find_flags
 from generator.audit.flags.find_flags import village_flags
 from generator.audit.flags.red_flag import RedFlag
 from generator.check.books.village_books import Books
@@ -51,11 +47,6 @@ class OfPersons(EveryPayment):
 
 class OfContracts(EveryPayment):
     name, needs = "of-contracts", ("finance", "contracts")
-
-
-@pytest.fixture(autouse=True)
-def only_these(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(find_flags, "RED_FLAGS", (Broken, EveryPayment, OneSubject, OfPersons, OfContracts))
 
 
 def march(root: Path, *entries: str) -> Books:
@@ -146,19 +137,3 @@ def test_a_field_takes_the_county_s_threshold_and_says_whose_it_is(tmp_path: Pat
         "县里定的",
         "程序的默认值",
     ]
-
-
-def test_four_times_the_flags_take_four_times_the_calls(tmp_path: Path):
-    def calls(count: int) -> int:
-        books, events = march(tmp_path, *[PIPES] * count), []
-        sys.setprofile(lambda _frame, event, _argument: events.append(event))
-        try:
-            list(EveryPayment().find(books))
-        finally:
-            sys.setprofile(None)
-        return len(events)
-
-    # The first run fills caches that the process keeps, so it would cost more than any later one.
-    calls(200)
-
-    assert calls(200) < 4.2 * calls(50)

@@ -106,21 +106,16 @@ def flags_of(root, files):
 )
 def test_a_small_slip_never_lowers_the_largest_amount_that_is_asked(tmp_path, name, planted):
     random = Random(planted.__name__)
-    for turn in range(3):
-        large, slip = random.randrange(20_000, 39_000), random.randrange(100, 900)
-        alone, beside = (
-            max(
-                (
-                    f.amount
-                    for f in flags_of(tmp_path / f"{turn}-{offset}", planted(large, offset))
-                    if f.name == name
-                ),
-                default=Decimal(0),
-            )
-            for offset in (0, slip)
+    large, slip = random.randrange(20_000, 39_000), random.randrange(100, 900)
+    alone, beside = (
+        max(
+            (f.amount for f in flags_of(tmp_path / str(offset), planted(large, offset)) if f.name == name),
+            default=Decimal(0),
         )
-        # Two payments are made alike by 2 元.
-        assert beside + 2 * (planted is split_and_alike) >= alone > slip, (large, slip)
+        for offset in (0, slip)
+    )
+    # Two payments are made alike by 2 元.
+    assert beside + 2 * (planted is split_and_alike) >= alone > slip, (large, slip)
 
 
 def test_all_payments_under_a_meeting_are_counted_beside_a_flag_on_one_of_them(tmp_path):

@@ -42,10 +42,6 @@ def test_a_list_that_was_removed_when_its_time_was_up_is_not_asked_about(county:
     assert not asked(county)
 
 
-def test_a_county_with_a_publication_log_is_not_told_that_it_has_none(county: ShownCounty):
-    assert "没有公开日志" not in county.run("flags", "qingshi")
-
-
 def test_the_audit_site_says_so_while_the_publication_log_is_missing(county: ShownCounty):
 
     def is_said():

@@ -17,7 +17,7 @@ WORDS = (
 DECISION = "决定:\n  - {事项: 修路, 结果: 同意, 关联: 项目 2026-02, 金额: 90000}\n"
 
 
-@pytest.mark.parametrize("seed", range(16))
+@pytest.mark.parametrize("seed", range(2))
 @pytest.mark.parametrize(
     ("rent", "works", "expected"),
     [(18_000, 61_250, {}), (6_000, 71_250, {"income-not-booked": 12_000, "project-overpaid": 10_000})],

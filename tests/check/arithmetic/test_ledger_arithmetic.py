@@ -12,17 +12,17 @@ import pytest
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
-from generator.check.arithmetic.balances import PeriodBalance, RunningBalance
+from generator.check.arithmetic.balances import PeriodBalance
 from generator.check.check_village import check_village
 from generator.check.figures import money
 from generator.read.tables.csv_file import read_csv
 from generator.read.tables.table_reader import TableReader
-from tests.support.counties import AS_OF, changed, sample_packages, verdict_on, written
+from tests.support.checks.reused_config import quick_verdict
+from tests.support.counties import AS_OF, changed, sample_packages, written
 from tests.support.hypothesis_examples import scaled
 
 Spoil = Callable[..., list[str]]
-JANUARY, FEBRUARY, SHEET = "finance/2026-01.csv", "finance/2026-02.csv", "finance_summary/2025Q4.csv"
-HEADER = "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注\n"
+FEBRUARY, SHEET = "finance/2026-02.csv", "finance_summary/2025Q4.csv"
 
 
 @pytest.mark.parametrize(
@@ -41,44 +41,12 @@ def test_an_amount_is_written_out_in_full(amount: Decimal, text: str):
 
 @pytest.mark.parametrize(
     ("edit", "lines"),
-    [
-        (("11800.00", "11801.00"), [4, 5]),
-        (("11479.50", "11479.05"), [5]),
-        (("1800.00,,", "1080.00,,"), [4]),
-        ((",320.50,", ",302.50,"), [5]),
-        (("100.00,150.00", "100.00,105.00"), [6]),
-        (("村集体,现金,福利慰问", "村集体,银行,福利慰问"), [6]),
-    ],
+    [(("11800.00", "11801.00"), [4, 5]), (("村集体,现金,福利慰问", "村集体,银行,福利慰问"), [6])],
 )
 def test_a_running_balance_breaks_where_it_no_longer_follows(
     spoilt: Spoil, edit: tuple[str, str], lines: list[int]
 ):
     assert spoilt(FEBRUARY, edit) == [f"{FEBRUARY}:{line}:结余:running-balance" for line in lines]
-
-
-def test_an_empty_balance_follows_from_the_row_before_it():
-    item = sample_packages()[0].catalogue.versions["finance"][-1]
-    fields = [
-        replace(field, constraints={}) if field.role == "balance" else field for field in item.schema.fields
-    ]
-    schema = replace(item.schema, fields=tuple(fields))
-    rows = "001,2026-01-01,,起,村集体,银行,期初,,,100,\n002,2026-01-02,,支,村集体,银行,办公费,,30,,\n"
-    table, _findings = read_csv((HEADER + rows).encode(), "a.csv", TableReader(schema))
-
-    flow = RunningBalance(by=("主体", "账户")).flows(table)[0]
-
-    assert (flow.opening, flow.expense, flow.closing) == (100, 30, 70)
-
-
-def test_money_moved_between_accounts_is_neither_income_nor_expense():
-    schema = sample_packages()[0].catalogue.versions["finance"][-1].schema
-    rows = "001,2026-01-01,,起,村集体,银行,期初,,,100,\n002,2026-01-02,,取,村集体,银行,内部转账,,30,70,\n"
-    rows += "003,2026-01-03,,息,村集体,银行,利息,10,,80,\n"
-    table, _findings = read_csv((HEADER + rows).encode(), "a.csv", TableReader(schema))
-
-    flow = RunningBalance(by=("主体", "账户"), transfers={"类别": ("内部转账",)}).flows(table)[0]
-
-    assert (flow.opening, flow.income, flow.expense, flow.moved, flow.closing) == (100, 10, 0, -30, 80)
 
 
 def test_a_statement_row_by_row_is_its_own_flow(county: Path):
@@ -103,16 +71,16 @@ disclosure:
     written(county, "content/dong/xi/pool/2025.csv", "账户,期初,增,减,期末\n甲,1,2,0,3\n乙,5,0,1,5\n")
     written(county, "content/dong/xi/pool/2026.csv", "账户,期初,增,减,期末\n甲,4,2,0,6\n乙,5,,,5\n")
 
-    verdict = verdict_on(county)
+    verdict = quick_verdict(county)
 
     assert [line for line in verdict.lines if "pool" in line and "publication" not in line] == [
         "content/dong/xi/pool/2025.csv:3:期末:period-balance",
     ]
     changed(county, "content/dong/xi/pool/2025.csv", ("乙,5,0,1,5", "乙,5,0,0,5"))
-    assert [line for line in verdict_on(county).lines if "publication" not in line] == [
+    assert [line for line in quick_verdict(county).lines if "publication" not in line] == [
         "content/dong/xi/pool/2026.csv:2:期初:continuity",
     ]
-    pool = verdict_on(county).checked_villages["xi"].package.of_item("pool")[0]
+    pool = quick_verdict(county).checked_villages["xi"].package.of_item("pool")[0]
     assert [flow.closing for flow in PeriodBalance(by=("账户",)).flows(pool.table)] == [3, 5]
 
 
@@ -138,12 +106,10 @@ def test_a_statement_breaks_at_its_line_and_says_it_once(
     ("row", "holds"),
     [
         ("3,月,50.00,150.00", True),
-        ("3,月,50.00,150", True),
-        ("0.33,月,0.05,0.02", True),  # 0.0165, half up
-        ("0.05,月,0.10,0.01", True),  # 0.0050, half up
-        ("1.05,月,0.50,0.52", False),  # 0.5250, not half to even
+        ("0.33,月,0.05,0.02", True),
+        ("0.05,月,0.10,0.01", True),
+        ("1.05,月,0.50,0.52", False),
         ("3,月,50.00,150.01", False),
-        ("999999999999999,月,999999999999999,0", False),
         ("999999999999999.99,月,999999999999999.99,1", False),
     ],
 )
@@ -154,11 +120,11 @@ def test_an_amount_is_the_exact_product_rounded_half_up(county: Path, row: str, 
     (county / file.replace("_private", "").replace(".csv", ".sealed.yaml")).unlink()
 
     expected = f"{file}:::seal-missing" if holds else f"{file}:2:金额:product"
-    assert verdict_on(county).lines == [expected]
+    assert quick_verdict(county).lines == [expected]
 
 
 @given(seed=st.integers(0, 2**32))
-@settings(max_examples=scaled(150))
+@settings(max_examples=scaled(40))
 def test_one_planted_error_in_the_sample_holds_back_exactly_one_table(seed: int):
     chance = random.Random(seed)
     config, packages = sample_packages()

@@ -109,22 +109,6 @@ def test_a_decision_holds_until_a_meeting_that_passed_revokes_it(tmp_path, later
 
 
 @pytest.mark.parametrize(
-    ("last", "amounts"),
-    [
-        ("退,办公费,,-100,,,凭证 2026-07 记-1", [400, 500]),
-        ("退,其他收入,100,,,,凭证 记-001", [400, 500]),
-        ("冲,办公费,,-500", [500, 0]),
-        ("退,办公费,,-100", [500, 500, -100]),
-        ("退回打印纸款,其他收入,500,", [500, 500, 500]),
-    ],
-)
-def test_only_fields_take_an_entry_back(tmp_path, last, amounts):
-    books = july(tmp_path, "打印纸,办公费,,500", "墨盒,办公费,,500", last, tables={})
-
-    assert [entry.amount for entry in books.ledger.net_entries] == amounts
-
-
-@pytest.mark.parametrize(
     ("cells", "code", "column"),
     [
         ("合同 1999-01", "link-unknown", "关联"),

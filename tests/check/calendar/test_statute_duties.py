@@ -12,7 +12,8 @@ from generator.core.config.county_config import load_config
 from generator.core.values.period import Period
 from generator.render.data.lookups.guides_in_force import guides_in_force
 from generator.render.portal.dictionary_pages import check_descriptions
-from tests.support.counties import changed, sample_config, sample_packages, verdict_on
+from tests.support.checks.reused_config import quick_verdict
+from tests.support.counties import changed, sample_config, sample_packages
 
 ELECTION = "content/dong/xi/election/2026-02-08.yaml"
 COMMUNITY = ("content/dong/xi/village.yaml", ("kind: village", "kind: community"))
@@ -20,7 +21,7 @@ LATE = ("类型: 换届", '类型: 换届\n结果公布日: "2026-02-20"')
 
 
 def codes_of(root: Path) -> set[str]:
-    return {finding.code for finding in verdict_on(root).findings if finding.place.file == ELECTION}
+    return {finding.code for finding in quick_verdict(root).findings if finding.place.file == ELECTION}
 
 
 @pytest.mark.parametrize(

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.counties import EXAMPLES, changed, county_at, verdict_on
+from tests.support.checks.reused_config import quick_verdict
+from tests.support.counties import EXAMPLES, changed, county_at
 
-Spoil = Callable[..., list[str]]
 ELECTION = "content/dong/xi/election/2026-02-08.yaml"
 FULL = EXAMPLES / "good" / "election-with-every-column"
 IN_ZHEJIANG = ("profile: chongqing", "profile: zhejiang")
@@ -24,7 +24,7 @@ def elected(tmp_path: Path) -> Callable[..., list[str]]:
         changed(root, ELECTION, *edits)
         if zhejiang:
             changed(root, "site_config/county.yaml", IN_ZHEJIANG)
-        findings = [finding for finding in verdict_on(root).findings if finding.place.file == ELECTION]
+        findings = [finding for finding in quick_verdict(root).findings if finding.place.file == ELECTION]
         return [f"{finding.place.column}:{finding.code}" for finding in findings]
 
     return elect
@@ -133,7 +133,7 @@ def test_a_province_sets_how_early_the_candidates_are_announced(elected, day: st
             ["结果:members-include"],
         ),
         ([("性别: 女, 得票", "性别: 男, 得票"), ("姓名: 戊氏冬梅, 性别: 女", "姓名: 戊氏冬梅")], []),
-        ([('得票: "150", 结果: 当选', '得票: "150", 结果: 未当选')], ["结果:members-number"]),
+        ([('得票: "150", 结果: 当选', '得票: "140", 结果: 未当选')], ["结果:members-number"]),
         ([("近亲属: 没有", "近亲属: 与其他成员是近亲属")], ["近亲属:forbidden"]),
     ],
 )
@@ -196,6 +196,6 @@ def test_groups_that_vote_separately_are_ranked_separately(tmp_path: Path, votes
         encoding="utf-8",
     )
 
-    finding_codes = [finding.code for finding in verdict_on(root).findings if finding.place.file == path]
+    finding_codes = [finding.code for finding in quick_verdict(root).findings if finding.place.file == path]
 
     assert [code for code in finding_codes if code.startswith("elected-")] == codes

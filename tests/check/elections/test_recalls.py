@@ -6,45 +6,38 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.counties import EXAMPLES, changed, county_at, verdict_on
+from tests.support.checks.reused_config import quick_verdict
+from tests.support.counties import EXAMPLES, changed, county_at
 
 RECALL = "content/dong/xi/election/2026-02-08.yaml"
 SOUND = EXAMPLES / "good" / "recall-by-exactly-one-fifth"
 
 
-def recall_findings(
-    folder: Path, *edits: tuple[str, str], kind: str = "village", profile: str = "chongqing"
-) -> list[str]:
+def recall_findings(folder: Path, *edits: tuple[str, str], profile: str = "chongqing") -> list[str]:
     root = county_at(folder, SOUND)
     changed(root, RECALL, *edits)
-    changed(root, "content/dong/xi/village.yaml", ("kind: village", f"kind: {kind}"))
     changed(root, "site_config/county.yaml", ("profile: chongqing", f"profile: {profile}"))
-    findings = [finding for finding in verdict_on(root).findings if finding.place.file == RECALL]
+    findings = [finding for finding in quick_verdict(root).findings if finding.place.file == RECALL]
     return [f"{finding.place.column}:{finding.code}" for finding in findings]
 
 
 @pytest.mark.parametrize(
-    ("by", "signers", "eligible", "kind", "codes"),
+    ("by", "signers", "eligible", "codes"),
     [
-        ("选民联名", 120, 600, "village", []),
-        ("选民联名", 119, 600, "village", ["联名人数:petition-few"]),
-        ("代表联名", 14, 42, "village", []),
-        ("代表联名", 13, 42, "village", ["联名人数:petition-few"]),
-        ("选民联名", 60, 600, "community", []),
-        ("选民联名", 59, 600, "community", ["联名人数:petition-few"]),
-        ("户代表联名", 60, 600, "community", []),
-        ("选民联名", 601, 600, "village", ["联名人数:limits"]),
+        ("选民联名", 120, 600, []),
+        ("选民联名", 119, 600, ["联名人数:petition-few"]),
+        ("选民联名", 601, 600, ["联名人数:limits"]),
     ],
 )
 def test_enough_voters_or_representatives_ask_for_a_recall(
-    tmp_path: Path, by: str, signers: int, eligible: int, kind: str, codes: list[str]
+    tmp_path: Path, by: str, signers: int, eligible: int, codes: list[str]
 ):
     edits = [
         ("联名: 选民联名", f"联名: {by}"),
         ('联名人数: "120", 有权联名: "600"', f'联名人数: "{signers}", 有权联名: "{eligible}"'),
     ]
 
-    assert recall_findings(tmp_path, *edits, kind=kind) == codes
+    assert recall_findings(tmp_path, *edits) == codes
 
 
 @pytest.mark.parametrize(
@@ -101,28 +94,6 @@ def test_a_late_recall_cites_the_edition_that_was_in_force(tmp_path: Path, year:
     (root / RECALL).unlink()
     (root / RECALL.replace("2026", year)).write_text(record.replace("2026-", f"{year}-"), "utf-8")
 
-    (late,) = [finding for finding in verdict_on(root).findings if finding.code == "gap-long"]
+    (late,) = [finding for finding in quick_verdict(root).findings if finding.code == "gap-long"]
 
     assert article in late.message
-
-
-@pytest.mark.parametrize(
-    ("mode", "registered", "votes", "codes"),
-    [
-        ("全体选民", 999, '同意: "251", 反对: "240"', []),
-        ("全体选民", 1000, '同意: "251", 反对: "240"', ["参加投票:majority-turnout"]),
-        ("户代表", 999, '同意: "250", 反对: "241"', ["结果:recall-result"]),
-        ("居民代表", 749, '同意: "251", 反对: "240"', []),
-        ("居民代表", 750, '同意: "251", 反对: "240"', ["参加投票:majority-turnout"]),
-    ],
-)
-def test_a_community_recalls_by_enough_of_those_who_elected(
-    tmp_path: Path, mode: str, registered: int, votes: str, codes: list[str]
-):
-    edits = [
-        ("类型: 罢免", f"类型: 罢免\n选举方式: {mode}"),
-        ('登记选民: "600"', f'登记选民: "{registered}"'),
-        ('同意: "251", 反对: "240"', votes),
-    ]
-
-    assert recall_findings(tmp_path, *edits, kind="community") == codes

@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.checks.reused_config import quick_verdict
 from tests.support.checks.small import LAW, article, context_of, findings_of, resource_of, table_of
-from tests.support.counties import EXAMPLES, changed, county_at, verdict_on, written
+from tests.support.counties import EXAMPLES, changed, county_at, written
 
 VILLAGE = "content/dong/xi"
 BY_ELECTION = EXAMPLES / "good" / "by-election-by-exactly-two-thirds"
@@ -17,7 +18,7 @@ AUDIT = f"{VILLAGE}/audit_result/2025-12-30.yaml"
 
 
 def columns_and_codes(root: Path) -> list[str]:
-    findings = [f for f in verdict_on(root).findings if f.code != "publication-missing"]
+    findings = [f for f in quick_verdict(root).findings if f.code != "publication-missing"]
     return [f"{finding.place.column or ''}:{finding.code}" for finding in findings]
 
 

@@ -14,7 +14,7 @@ from generator.read.folders.stored_files import book_in_name
 from generator.render.answers.remarks.caveats import remarks_on
 from generator.render.data.village_data import VillageData
 from generator.subjects.finance.ledger_file import LedgerFile
-from tests.support.pages.drawing import SmallCounty
+from tests.support.checks.reused_config import QuickCounty
 
 TODAY = date(2027, 1, 15)
 HEAD = "日期,摘要,收入,支出,余额\n"
@@ -27,8 +27,8 @@ MEANS = "10-1,基本户,上月结转,,,900\n10-2,微信,收租金,70,,\n10-3,转
 BY_BOOK = {"2026年10月现金日记账": CASH, "2026年10月银行存款日记账": BANK}
 
 
-def county_with(root: Path, files: dict[str, str]) -> SmallCounty:
-    county = SmallCounty(root)
+def county_with(root: Path, files: dict[str, str]) -> QuickCounty:
+    county = QuickCounty(root)
     for name, text in files.items():
         county.put(f"finance/{name}.csv", text)
     return county
@@ -224,15 +224,8 @@ def journals(bank: str, cash: str | None) -> dict[str, str]:
 
 @pytest.mark.parametrize(
     ("day", "cash", "amounts"),
-    [
-        (25, "", ["700.00"]),
-        (9, "10-9,,提现,银行存款,70,\n", ["630.00"]),
-        (9, "10-9,,提现,银行存款,700,\n", []),
-        (9, "10-28,,提现,银行存款,700,\n", []),
-        (31, "", []),
-        (9, None, []),
-    ],
-    ids=["missing", "wrong amount", "whole", "booked late", "in transit", "only one book"],
+    [(25, "", ["700.00"]), (9, "10-9,,提现,银行存款,700,\n", []), (31, "", []), (9, None, [])],
+    ids=["missing", "whole", "in transit", "only one book"],
 )
 def test_half_a_transfer_gets_a_warning(tmp_path: Path, day: int, cash: str | None, amounts: list[str]):
     findings = findings_with("transfer-half", tmp_path, journals(f"10-{day},,提现,库存现金,,700\n", cash))

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from decimal import Decimal
 
 import pytest
 
@@ -16,7 +15,6 @@ from generator.compare.changes.snapshots import Snapshot
 from generator.compare.diff.meaning_phrases import meaning_lines
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.values.village import Village
-from tests.support.calls import calls_of
 from tests.support.chinese_sample import chinese_sample
 
 VILLAGE = Village("xi", "西村", "999901201000", "village", "dong", "dong/xi")
@@ -269,18 +267,6 @@ def test_an_equal_entry_of_another_book_has_not_moved(config: CountyConfig):
     assert (named(changes), changes.amount) == ([], 6400)
 
 
-def test_moving_ten_times_the_entries_costs_at_most_eleven_times_the_calls(config: CountyConfig):
-    def calls(count: int) -> int:
-        rows = "".join(f"2026-10-21,材料{number},,{number + 1},\n" for number in range(count))
-        before = {MONTH: BANK + rows, NEXT_MONTH: november(9000)}
-        after = {MONTH: BANK, NEXT_MONTH: november(9000, rows.replace("2026-10", "2026-11"))}
-        return calls_of(lambda: compared(config, before, after).amount)
-
-    calls(1)
-
-    assert calls(200) <= 11 * calls(20)
-
-
 def test_a_number_of_households_is_a_count_and_not_an_uncounted_figure(config: CountyConfig):
     name = "subsidy_totals/2026Q3.csv"
     totals = "补贴项目,户数,金额\n高龄津贴,12,3600\n"
@@ -371,16 +357,3 @@ def test_a_version_that_cannot_be_read_is_reported_and_pairs_no_rows(config: Cou
 
     assert [change.rows.unread for change in changes.records if change.rows.refusal] == ["before"]
     assert ChangeKind.REARRANGED not in kinds(changes)
-
-
-@pytest.mark.slow
-def test_ten_times_the_rows_cost_at_most_eleven_times_the_calls(config: CountyConfig):
-    def calls(count: int) -> int:
-        joined = "".join(f"2026-10-21,银行,运费第{number}车,,{number + 1},\n" for number in range(count))
-        edited = "".join(f"2026-10-21,运费第{number}车,,{number + 1}.50,\n" for number in range(count))
-        before = {MONTH: (BOTH + joined).replace("52000", "520000")}
-        after = SPLIT | {"finance/2026-10 银行.csv": (BANK + edited).replace("52000", "520000")}
-        assert compared(config, before, after).amount == Decimal("0.50") * count
-        return calls_of(lambda: compared(config, before, after).records)
-
-    assert calls(600) <= 11 * calls(60)

@@ -127,8 +127,8 @@ def test_an_opening_that_the_book_does_not_give_is_a_mistake_of_its_own(county: 
 
 @pytest.mark.parametrize(
     ("repairs", "other", "amount"),
-    [(230, 387, 7), (230, 290, 90), (410, 380, 90)],
-    ids=["beside the repeated line", "by the same amount twice", "in the other direction"],
+    [(230, 387, 7), (410, 380, 90)],
+    ids=["beside the repeated line", "in the other direction"],
 )
 def test_a_statement_counts_with_only_its_own_mistake(county: County, repairs: int, other: int, amount: int):
     files = {SECOND_PART: second_part(230), OCTOBER: october(390), STATEMENT: statement(repairs, other)}

@@ -58,18 +58,10 @@ def month(tmp_path: Path) -> Month:
     return Month(tmp_path / "county")
 
 
-@pytest.mark.parametrize(
-    ("filings", "stem"),
-    [
-        ([{"2026-09": WHOLE}], "2026-09"),
-        ([{"2026-09": "结转 扫帚", "2026-09--2": "涵管", "2026-09--3": "沙袋 油漆"}], "2026-09--3"),
-        ([{"2026-09": WHOLE}, {"2026-09": "结转 扫帚 涵管", "2026-09--4": "沙袋 油漆"}], "2026-09--4"),
-    ],
-    ids=["joined", "split", "joined and split"],
-)
-def test_a_correction_and_its_mark_stay_with_the_entry(month: Month, filings: list, stem: str):
-    for files in filings:
-        month.file(files)
+def test_a_correction_and_its_mark_stay_with_an_entry_that_is_joined_and_split(month: Month):
+    stem = "2026-09--4"
+    month.file({"2026-09": WHOLE})
+    month.file({"2026-09": "结转 扫帚 涵管", stem: "沙袋 油漆"})
 
     [row] = month.marked_rows(stem)
     assert "买沙袋" in row

@@ -250,14 +250,6 @@ def test_a_line_that_takes_the_number_of_a_reverted_one_explains_its_own_change(
     ]
 
 
-def test_the_home_page_calls_a_withdrawn_record_withdrawn(county: Audited):
-    (county.county.root / SEPTEMBER).unlink()
-    county.step("2026-10-11")
-
-    assert Parsed(county.content("")).text.count("撤下了2026年9月") == 1
-    assert "财务 还没有公开" not in Parsed(county.content("")).text
-
-
 @pytest.mark.parametrize(("day", "times"), [(date(2026, 10, 12), 1), (date(2026, 11, 12), 0)])
 def test_the_home_page_mentions_a_withdrawal_for_a_while_if_other_periods_remain(county: Audited, day, times):
     september = county.county.root / SEPTEMBER

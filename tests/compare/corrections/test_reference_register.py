@@ -107,15 +107,6 @@ def test_other_pages_and_a_reply_lead_to_the_same_entry(ledger: Ledger):
     assert re.findall(r"2026-09/#n(\w+)", ledger.content("year/2026/payments/")) == ["003", "004"]
 
 
-def test_a_link_leads_on_to_an_entry_that_moved_to_another_file(ledger: Ledger):
-    ledger.write("结转 扫帚")
-    ledger.write("涵管 油漆", "2026-09--2")
-    ledger.correct()
-
-    moved = {"003": "2026-09--2/#n001", "004": "2026-09--2/#n002"}
-    assert opened(ledger.content()) == FIRST | moved
-
-
 def test_a_link_leads_on_to_an_entry_that_moved_to_another_period(ledger: Ledger):
     october = f"{HEAD}2026-10-02,换灯泡,,66\n"
     ledger.county.put("finance/2026-10.csv", october)

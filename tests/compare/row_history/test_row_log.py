@@ -10,6 +10,7 @@ import pytest
 
 from generator.api import open_county
 from tests.support.cli import cunwu
+from tests.support.once import as_first_made
 from tests.support.pages.corrections import LINE, words
 from tests.support.pages.drawing import LEDGER
 from tests.support.pages.public_corrections import SEPTEMBER, Public
@@ -267,9 +268,11 @@ def everything_told(county: ShownCounty, *names: str) -> str:
     return county.run("log", "青石村", *names) + county.run("log", "青石村", *names, "--format", "json")
 
 
-def test_a_purged_value_is_in_no_version_though_the_build_had_cached_it(tmp_path: Path):
-    county, name = ShownCounty(tmp_path), "张建国"
-    county.begin()
+def test_a_purged_value_is_in_no_version_though_the_build_had_cached_it(
+    tmp_path_factory: pytest.TempPathFactory, tmp_path: Path
+):
+    county = ShownCounty(as_first_made(tmp_path_factory, county_with_list))
+    name = "张建国"
     for old, new in (("维修水渠", f"付{name}修渠"), (f"付{name}修渠", "维修东渠")):
         county.edit(AUGUST, old, new)
         county.commit("--message", f"更正原因: 和{name}核对过")
@@ -290,8 +293,8 @@ def test_a_purged_value_is_in_no_version_though_the_build_had_cached_it(tmp_path
     assert name not in text + everything_told(county) + page
 
 
-def test_a_list_has_only_its_totals_told_on_display_and_after_it(tmp_path: Path):
-    county = county_with_list(tmp_path)
+def test_a_list_has_only_its_totals_told_on_display_and_after_it(tmp_path_factory: pytest.TempPathFactory):
+    county = ShownCounty(as_first_made(tmp_path_factory, county_with_list))
     county.write(LIST, RAISED.replace("冉某戊", "孙某丁"))
     county.run("privacy", "seal")
     county.commit("--message", "更正原因: 冉某戊换成孙某丁")

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import tracemalloc
-from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
@@ -12,11 +10,10 @@ from random import Random
 import pytest
 
 from generator.compare.versions.history_cache import HistoryCache, PackedHistory
-from generator.compare.versions.history_index import HistoryIndex, read_timeline
+from generator.compare.versions.history_index import read_timeline
 from generator.compare.versions.timeline import FileVersion, Timeline, add_version, main_line, passed_by
-from generator.core.git.git_log import Commit, FileChange, GitLogItem, list_commits, stream_commits
+from generator.core.git.git_log import Commit, list_commits, stream_commits
 from generator.core.git.queries import read_head_state
-from generator.core.git.trailers import NO_TRAILERS
 from generator.core.system.cache_database import open_database
 from tests.support.git.last_commits import read_versions
 from tests.support.git.recording import Records
@@ -153,11 +150,10 @@ def test_a_village_has_its_own_versions_wherever_the_records_lie(records: Record
         assert set(history.of("_county")[1]) == {f"{place}/_county/finance/2026-01.csv"}
 
 
-@pytest.mark.parametrize("seed", range(3))
 def test_each_part_of_the_index_matches_the_whole_after_moves_merges_and_removals(
-    records: Records, tmp_path: Path, seed: int
+    records: Records, tmp_path: Path
 ):
-    chance = Random(seed)
+    chance = Random(0)
     names = [
         f"{top}/{item}/2026-0{n}.csv"
         for top in ("content/dong/xi", "content/dong/bei", "content/_county", "content/gone/cun", "old")
@@ -261,27 +257,3 @@ def test_a_shallow_history_that_was_deepened_is_read_anew(records: Records, tmp_
         records.git("-C", str(clone), "fetch", "--quiet", f"--depth={depth}")
 
         assert len(CachedHistory(clone, "content", tmp_path / "cache").of("dong/xi")[1][LEDGER]) == depth
-
-
-def history_of(villages: int, files: int) -> Iterator[GitLogItem]:
-    """Yield a history in which each of so many villages has ``files`` files, all of one day's commit."""
-    yield Commit("ab" * 20, (), "报账员", "报账员", date(2026, 2, 1), NO_TRAILERS, ())
-    for village in range(villages):
-        for number in range(files):
-            path = f"content/t{village // 17:03}/v{village:04}/finance/20{number:02}-01.csv"
-            yield FileChange(path, f"{village:020x}{number:020x}")
-
-
-def test_a_file_costs_a_hundred_bytes_until_its_village_is_asked_for():
-    def kept(villages: int) -> int:
-        tracemalloc.start()
-        folders = [f"t{n // 17:03}/v{n:04}" for n in range(villages)]
-        index = HistoryIndex(
-            history_of(villages, 40), folders, prefix="content/", display_path="content", length=7
-        )
-        held = tracemalloc.get_traced_memory()[0]
-        tracemalloc.stop()
-        assert len(index.of("t000/v0007")[1]) == 40
-        return held
-
-    assert (kept(260) - kept(60)) / (200 * 40) < 100

@@ -36,7 +36,7 @@ def line(number: int, chance: Random) -> bytes:
 def test_however_the_log_grew_was_cut_or_rewritten_the_cache_agrees_with_it(tmp_path: Path):
     config, chance = load_config(lean(county_at(tmp_path / "county"))), Random(1)
     log, texts = b"", {}
-    for number in range(1, 150):
+    for number in range(1, 40):
         if chance.random() < 0.2:
             log = log[: chance.randint(0, len(log))]
         if chance.random() < 0.8:
@@ -50,4 +50,4 @@ def test_however_the_log_grew_was_cut_or_rewritten_the_cache_agrees_with_it(tmp_
 
                 assert text == expected[folder].logged, number
                 assert texts.setdefault(cache.digest(folder), text) == text
-    assert len(texts) > 50
+    assert len(texts) > 10

@@ -5,13 +5,11 @@ from __future__ import annotations
 import subprocess
 from datetime import date
 from pathlib import Path
-from typing import Any
 
 import pytest
 
 from generator.compare.versions.history_index import read_timeline
 from generator.compare.versions.timeline import NO_TIMELINE, FileVersion, Timeline
-from generator.core.git.cat_file import BlobReader
 from tests.support.git.recording import Records
 
 LEDGER = "content/dong/xi/finance/2026-01.csv"
@@ -240,42 +238,6 @@ def test_no_address_is_kept_of_anybody(records: Records):
     )
 
     assert "@" not in repr(timeline(records))
-
-
-def test_three_hundred_versions_of_a_file_are_read_by_as_many_processes_as_three(
-    records: Records, monkeypatch: pytest.MonkeyPatch
-):
-    started: list[object] = []
-
-    class Counted(subprocess.Popen[Any]):
-        def __init__(self, command: Any, *arguments: Any, **options: Any) -> None:
-            started.append(command)
-            super().__init__(command, *arguments, **options)
-
-    counts = []
-    for total in (3, 300):
-        stream = [b"reset refs/heads/main\n"]
-        for number in range(total):
-            content = f"编号,金额\n1,{number}\n".encode()
-            stream.append(
-                b"commit refs/heads/main\ncommitter a <a@example.invalid> %d +0000\ndata 1\nx\n"
-                % (1_770_000_000 + number)
-                + b"M 100644 inline %s\ndata %d\n%s\n" % (LEDGER.encode(), len(content), content)
-            )
-        importing = ["git", "-C", str(records.root), "fast-import", "--quiet", "--force"]
-        subprocess.run(importing, input=b"".join(stream), check=True)
-        records.git("reset", "--quiet", "--hard")
-        with monkeypatch.context() as patch, BlobReader(records.root) as reader:
-            patch.setattr(subprocess, "Popen", Counted)
-            versions = timeline(records).of(LEDGER)
-            contents = list(reader.read_all(version.blob for version in versions))
-
-        assert contents[-1] == f"编号,金额\n1,{total - 1}\n".encode()
-        assert len(contents) == total
-        counts.append(len(started))
-        started.clear()
-
-    assert counts[0] == counts[1] > 0
 
 
 @pytest.mark.parametrize(

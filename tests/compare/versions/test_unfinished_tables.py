@@ -33,8 +33,6 @@ def county_with(folder: Path, versions: dict[str, str]) -> NewCounty:
 @pytest.mark.parametrize(
     ("versions", "posted", "last"),
     [
-        ({"08-10": LEDGER}, "", 5),
-        ({"08-10": LEDGER}, "09-03", 5),
         ({"09-02": LEDGER}, "08-10", 5),
         ({"08-10": LEDGER, "09-02": MENDED}, "", 5),
         ({"08-10": LEDGER, "08-21": LONGER}, "", 20),

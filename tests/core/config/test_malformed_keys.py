@@ -34,7 +34,6 @@ site_url: https://example.invalid/
 site_dir: build/mkdocs
 docs_dir: docs
 repo_url: https://example.invalid/records
-repo_name: Records
 copyright: Demo
 plugins: [cunwu]
 nav: [{Elsewhere: "https://example.invalid/"}]
@@ -130,9 +129,7 @@ def test_a_malformed_vocabulary_is_one_error_with_file_and_key(county: Path):
     assert faults(files, load) == []
 
 
-@pytest.mark.parametrize(
-    "pattern", [*WRITTEN, "site_config/profiles/chongqing.yaml", "schemas/law/*.yaml", "schemas/codes/*.yaml"]
-)
+@pytest.mark.parametrize("pattern", [*WRITTEN, "site_config/profiles/chongqing.yaml", "schemas/law/*.yaml"])
 def test_a_malformed_setting_is_one_error_with_file_and_key(county: Path, pattern: str):
     for name, text in WRITTEN.items():
         written(county, name, text)

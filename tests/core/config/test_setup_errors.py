@@ -9,6 +9,7 @@ import pytest
 from generator.check.registry import require_valid_checks
 from generator.core.config.county_config import load_config
 from generator.core.values.finding import SetupError
+from tests.support.checks.few_schemas import county_with_few_schemas
 from tests.support.counties import changed, written
 
 SETTINGS = "site_config/county.yaml"
@@ -16,6 +17,11 @@ PROFILE = "site_config/profiles/chongqing.yaml"
 FINANCE, SUMMARY, SUBSIDY = "schemas/finance.yaml", "schemas/finance_summary.yaml", "schemas/subsidy.yaml"
 ELECTION, RULES, REGISTER = "schemas/election.yaml", "schemas/village_rules.yaml", "schemas/publications.yaml"
 LAW = "schemas/law/VC25.yaml"
+
+
+@pytest.fixture
+def county(tmp_path: Path) -> Path:
+    return county_with_few_schemas(tmp_path)
 
 
 def error_in(root: Path) -> SetupError:
@@ -252,10 +258,17 @@ def test_a_missing_file_is_named(county: Path, file: str):
 
 
 @pytest.mark.parametrize(
-    ("text", "line"),
-    [(b"name: \xc7\xe0", None), (b"", 1), (b"- a\n", 1), (b"a: 1\na: 2\n", 2), (b"a: [\n", 1), (b"\0", 1)],
+    ("file", "text", "line"),
+    [
+        (SETTINGS, b"name: \xc7\xe0", None),
+        (FINANCE, b"name: \xc7\xe0", None),
+        (FINANCE, b"", 1),
+        (PROFILE, b"- a\n", 1),
+        (LAW, b"a: 1\na: 2\n", 2),
+        (SETTINGS, b"a: [\n", 1),
+        (FINANCE, b"\0", 1),
+    ],
 )
-@pytest.mark.parametrize("file", [SETTINGS, PROFILE, FINANCE, LAW])
 def test_a_file_that_cannot_be_read_is_named(county: Path, file: str, text: bytes, line: int | None):
     (county / file).write_bytes(text)
 

@@ -7,6 +7,7 @@ its folder holds what ``install-server`` wrote, for ``tests/admin/server/test_st
 
 from __future__ import annotations
 
+import re
 import shlex
 import sys
 from pathlib import Path
@@ -23,10 +24,18 @@ PHONE = str(mobile(Random(23)))
 LEAK = f"事项,说明\n甲,{PHONE}\n"
 CLEAN = "事项,金额\n修路,100\n"
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.parametrize("release", sorted(hook.parent.name for hook in HOOKS.glob("*/pre-commit"))),
-]
+pytestmark = pytest.mark.slow
+
+
+def distinct_hooks(*names: str) -> list[tuple[str, str]]:
+    """Return a release and a hook's name for each set of commands with which such a hook calls cunwu."""
+    hooks = {}
+    for name in names:
+        for hook in sorted(HOOKS.glob(f"*/{name}")):
+            commands = re.findall(r"\bguard (\w.*?)(?: >&2| \|\||$)", hook.read_text("utf-8"), re.MULTILINE)
+            assert commands, hook
+            hooks[name, frozenset(commands)] = (hook.parent.name, name)
+    return list(hooks.values())
 
 
 def install(release: str, name: str, repo: Repo) -> None:
@@ -34,7 +43,7 @@ def install(release: str, name: str, repo: Repo) -> None:
     repo.write(repo.git("rev-parse", "--git-path", f"hooks/{name}"), script).chmod(0o755)
 
 
-@pytest.mark.parametrize("name", ["pre-commit", "commit-msg"])
+@pytest.mark.parametrize(("release", "name"), distinct_hooks("pre-commit", "commit-msg"))
 def test_a_commit_is_refused_only_with_a_phone_number(tmp_path: Path, release: str, name: str):
     clone = Repo(tmp_path)
     install(release, name, clone)
@@ -47,7 +56,7 @@ def test_a_commit_is_refused_only_with_a_phone_number(tmp_path: Path, release: s
     assert clone.git("rev-parse", "HEAD") == clean
 
 
-@pytest.mark.parametrize("name", ["pre-push", "pre-receive"])
+@pytest.mark.parametrize(("release", "name"), distinct_hooks("pre-push", "pre-receive"))
 def test_a_push_is_refused_only_with_a_phone_number(tmp_path: Path, release: str, name: str):
     clone = Repo(tmp_path / "clone")
     hub = Repo(tmp_path / "hub.git", bare=True)

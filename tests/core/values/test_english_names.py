@@ -51,11 +51,12 @@ def read_filled(item: DisclosureItem, form: str, example: Callable[[Field], str]
     return [list(parsed.records()) for parsed in (table, *parts.values())], list(findings)
 
 
-@pytest.mark.parametrize("item", FORMS, ids=lambda item: item.name)
-def test_an_english_form_gives_the_same_record_as_the_chinese_one(item: DisclosureItem):
-    chinese = read_filled(item, blank_form(item), lambda field: field.example)
+@pytest.mark.slow
+def test_an_english_form_gives_the_same_record_as_the_chinese_one():
+    for item in FORMS:
+        chinese = read_filled(item, blank_form(item), lambda field: field.example)
 
-    assert read_filled(item, in_english(blank_form, item), english_example) == chinese
+        assert read_filled(item, in_english(blank_form, item), english_example) == chinese, item.name
 
 
 def test_a_whole_statement_reads_the_same_below_the_english_heading():

@@ -43,7 +43,7 @@ def net_amounts(*rows: Cells) -> list[Decimal]:
         pytest.param(payment(9, -800, category=""), [0], id="without a category"),
         pytest.param(payment(9, -799), [800, -799], id="another amount"),
         pytest.param(payment(9, -800, category=OFFICE), [800, -800], id="another category"),
-        pytest.param(payment(9, -800, owner=COMMITTEE), [800, -800], id="another owner"),
+        pytest.param(payment(9, -800, owner=COMMITTEE, text="冲销修水渠"), [800, -800], id="another owner"),
         pytest.param(income(9, -800, category=REPAIRS), [800, -800], id="the other side"),
         pytest.param(payment(4, -800), [-800, 800], id="the day before"),
         pytest.param(income(9, 800, text="Refund of the payment"), [800, 800], id="only words"),

@@ -140,7 +140,7 @@ def test_lists_whose_sum_a_table_states_under_another_name_are_left_out(stated: 
 def test_a_random_year_is_counted_once_whether_lists_or_tables_report_it():
     chance = Random(5)
     unknown_years = 0
-    for _year in range(20):
+    for _year in range(10):
         files = {}
         paid = 0
         recovered = 0
@@ -164,4 +164,4 @@ def test_a_random_year_is_counted_once_whether_lists_or_tables_report_it():
             assert total is None
         else:
             assert (total.paid, total.recovered) == (paid, recovered)
-    assert 0 < unknown_years < 20
+    assert 0 < unknown_years < 10

@@ -34,14 +34,13 @@ class Corrections:
 
     def book(self, as_of: date = AS_OF) -> VillageData:
         """Return the village with what was corrected."""
-        checked_village = self.county.book(as_of).checked_village
-        config = self.county.book(as_of).config
+        uncorrected = self.county.book(as_of)
+        checked_village = uncorrected.checked_village
+        config = uncorrected.config
         folder = checked_village.package.village.folder
         history = read_timeline(self.county.root / "content", "content").split_by_folder([folder], "content")
         corrections = read_corrections(checked_village, with_log(history, config)[folder], config)
-        return village_data(
-            checked_village, config, self.county.book(as_of).versions, corrections=corrections
-        )
+        return village_data(checked_village, config, uncorrected.versions, corrections=corrections)
 
     def content(self, url: str = "finance/2026-09/") -> str:
         """Return a page's content."""

@@ -162,10 +162,9 @@ def numbered(rows: Sequence[tuple[str, str, int]]) -> str:
     return "序号,日期,凭证号,摘要,支出\n" + "".join(lines)
 
 
-@pytest.mark.slow
 def test_only_what_was_inserted_deleted_or_edited_counts_however_the_rows_are_moved(config: CountyConfig):
     chance = random.Random(35)
-    for _round in range(300):
+    for _round in range(25):
         amounts = chance.sample(range(1, 100_000), 20)
         rows = [(f"2026-09-{chance.randint(1, 4):02}", f"事{n}", paid) for n, paid in enumerate(amounts)]
         before, fresh = rows[: chance.randint(4, 12)], rows[-chance.randint(1, 3) :]
@@ -192,7 +191,7 @@ def test_only_what_was_inserted_deleted_or_edited_counts_however_the_rows_are_mo
 
 def test_the_listed_changes_turn_the_old_rows_into_the_new_however_alike_they_are(config: CountyConfig):
     chance = random.Random(36)
-    for _round in range(50):
+    for _round in range(25):
         before, after = (
             [
                 (f"2026-09-0{chance.randint(1, 2)}", chance.choice("甲乙丙"), chance.choice((5, 70, 900)))

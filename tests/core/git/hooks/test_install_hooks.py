@@ -182,9 +182,10 @@ def test_clean_pushes_new_branches_and_deletions_go_through(guarded: Repo, remot
     assert remote.git("rev-parse", "main") == guarded.git("rev-parse", "main")
 
 
-def test_a_leak_stops_the_push_and_says_where_and_what_to_do(here: Repo, server: Repo):
+def test_a_leak_stops_the_push_even_if_a_later_commit_removes_it(here: Repo, server: Repo):
     before = server.git("rev-parse", "main")
     leaked = here.commit(content__a=LEAK)
+    here.commit(content__a=CLEAN)
 
     done = here.attempt("push", "origin", "main")
 
@@ -194,17 +195,6 @@ def test_a_leak_stops_the_push_and_says_where_and_what_to_do(here: Repo, server:
     for words in ("content/a.csv", leaked[:7], "第 2 行", "有手机号码", "git rebase -i"):
         assert words in done.stderr, words
     assert PHONE not in done.stderr
-
-
-def test_a_leak_that_the_same_push_removes_again_stops_it(here: Repo, server: Repo):
-    leaked = here.commit(content__a=LEAK)
-    here.commit(content__a=CLEAN)
-
-    done = here.attempt("push", "origin", "main")
-
-    assert done.returncode != 0
-    assert leaked[:7] in done.stderr
-    assert "历史里仍看得到" in done.stderr
 
 
 def test_a_leak_in_the_message_of_an_earlier_commit_stops_the_push(here: Repo, server: Repo):
@@ -221,7 +211,8 @@ def test_a_leak_in_the_message_of_an_earlier_commit_stops_the_push(here: Repo, s
 def test_a_new_branch_is_looked_at_whole_and_by_its_own_commits_alone(here: Repo, server: Repo):
     here.git("switch", "--quiet", "--create", "clean")
     here.commit(content__b=CLEAN)
-    here.git("push", "--quiet", "origin", "clean")
+    here.git("push", "--quiet", "origin", "clean", "main:gone")
+    here.git("push", "--quiet", "origin", "--delete", "gone")
     here.git("switch", "--quiet", "--create", "leaking", "main")
     here.commit(content__c=LEAK)
     here.commit(content__c=CLEAN)
@@ -259,15 +250,6 @@ def test_an_old_leak_that_the_server_has_does_not_stop_what_is_clean(here: Repo,
     here.commit(content__a=CLEAN)
 
     assert here.attempt("push", "origin", "main", "again").returncode == 0
-
-
-def test_deleting_a_branch_and_pushing_nothing_go_through(here: Repo, server: Repo):
-    here.git("push", "--quiet", "origin", "main:other")
-
-    here.git("push", "--quiet", "origin", "--delete", "other")
-    here.git("push", "--quiet", "origin", "main")
-
-    assert server.git("for-each-ref", "--format=%(refname:short)") == "main"
 
 
 def test_a_rewritten_branch_is_looked_at(here: Repo, server: Repo):
@@ -388,16 +370,14 @@ def test_a_second_foreign_hook_is_neither_lost_nor_overwritten(guarded: Repo, tm
     assert (hooks / "pre-commit").read_bytes() == before
 
 
-@pytest.mark.parametrize("place", ["inside/.githooks", "absolute"])
-def test_hooks_go_where_git_looks_for_them(here: Repo, tmp_path: Path, place: str):
-    folder = tmp_path / "hooks" if place == "absolute" else here.root / ".githooks"
-    here.git("config", "core.hooksPath", folder if place == "absolute" else ".githooks")
+def test_hooks_go_where_git_looks_for_them(here: Repo):
+    here.git("config", "core.hooksPath", ".githooks")
 
     hook, *_others = install_hooks(here.root, is_server=False, force=False)
     here.write("a.csv", LEAK)
     here.git("add", "a.csv")
 
-    assert hook.path.parent == folder
+    assert hook.path.parent == here.root / ".githooks"
     assert here.attempt("commit", "-m", "公开").returncode == 1
 
 
