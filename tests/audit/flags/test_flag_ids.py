@@ -7,6 +7,9 @@ from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
 
+import pytest
+
+from generator.audit.flags import find_flags
 from generator.audit.flags.find_flags import village_flags
 from generator.audit.flags.red_flag import RedFlag
 from generator.check.books.village_books import Books
@@ -47,6 +50,11 @@ class OfPersons(EveryPayment):
 
 class OfContracts(EveryPayment):
     name, needs = "of-contracts", ("finance", "contracts")
+
+
+@pytest.fixture(autouse=True)
+def only_these(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(find_flags, "RED_FLAGS", (Broken, EveryPayment, OneSubject, OfPersons, OfContracts))
 
 
 def march(root: Path, *entries: str) -> Books:

@@ -9,6 +9,7 @@ from random import Random
 import pytest
 
 from generator.subjects.finance.ledger import Ledger
+from generator.subjects.finance.ledger_file import LedgerFile
 from generator.subjects.finance.rows import LedgerEntry
 from tests.support.subjects.ledgers import (
     BORROWED,
@@ -23,6 +24,7 @@ from tests.support.subjects.ledgers import (
     opening,
     payment,
 )
+from tests.support.subjects.records import read_records
 
 PAID = payment(5, 800, voucher="记-001")
 CITED = "凭证 记-001"
@@ -43,7 +45,7 @@ def net_amounts(*rows: Cells) -> list[Decimal]:
         pytest.param(payment(9, -800, category=""), [0], id="without a category"),
         pytest.param(payment(9, -799), [800, -799], id="another amount"),
         pytest.param(payment(9, -800, category=OFFICE), [800, -800], id="another category"),
-        pytest.param(payment(9, -800, owner=COMMITTEE, text="冲销修水渠"), [800, -800], id="another owner"),
+        pytest.param(payment(9, -800, owner=COMMITTEE), [800, -800], id="another owner"),
         pytest.param(income(9, -800, category=REPAIRS), [800, -800], id="the other side"),
         pytest.param(payment(4, -800), [-800, 800], id="the day before"),
         pytest.param(income(9, 800, text="Refund of the payment"), [800, 800], id="only words"),
@@ -52,6 +54,14 @@ def net_amounts(*rows: Cells) -> list[Decimal]:
 )
 def test_a_reversal_without_its_voucher_cancels_only_an_equal_entry(reversal: Cells, amounts: list[int]):
     assert net_amounts(PAID, reversal) == amounts
+
+
+def test_a_reversal_stays_negative_in_a_file_with_its_own_headings():
+    text = "日期,摘要,收入,支出,余额\n7-1,上月结转,,,9000\n7-5,修水渠,,800,\n7-9,冲销修水渠,,-800,\n"
+
+    ledger = Ledger(map(LedgerFile, read_records({"finance/2026-07.csv": text})))
+
+    assert [entry.amount for entry in ledger.net_entries] == [0]
 
 
 def test_a_reversal_may_be_listed_above_its_entry_of_the_same_day():
