@@ -10,9 +10,12 @@ import pytest
 
 from generator.admin.backups.make_backup import make_backup
 from generator.admin.server.server_state import read_state
+from generator.core.values.publication_log import LogKind, read_log
 from tests.support.cli import cunwu
 from tests.support.publish.backed_up import BackedUp, running_server
 from tests.support.publish.hooked_server import COUNTY, LISTED
+from tests.support.publish.log_entries import next_entry
+from tests.support.publish.shown_county import LIST
 
 pytestmark = pytest.mark.slow
 
@@ -56,24 +59,50 @@ def test_an_old_clone_on_a_new_server_is_not_published_without_the_newest_log(se
     assert not (server.www / "current").exists()
 
 
-def test_a_purge_takes_the_earlier_backups_with_it_and_a_copy_of_one_is_not_restored(server: BackedUp):
+def test_an_erased_receipt_takes_the_earlier_backups_with_it_and_no_copy_brings_it_back(server: BackedUp):
     (earlier,) = server.snapshots()
     copy = shutil.copytree(server.disk, server.folder / "copy")
-    (server.folder / "name").write_text("维修水渠", "utf-8")
-    why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", server.key)
+    (receipt,) = server.root.glob("receipts/*/*.jpg")
+    server.run("attach", "--erase", receipt.stem, "--reason", "图上有人脸")
+    server.deliver()
 
-    server.run("privacy", "purge", "--value-from", server.folder / "name", *why, "--yes", "--push")
+    make_backup(read_state(server.store), None, datetime.now(UTC))
 
-    (only,) = server.snapshots()
-    assert only != earlier
+    assert earlier not in server.snapshots()
     # The disk keeps the earlier backup, as if it could not be deleted.
     shutil.copytree(copy, server.disk, dirs_exist_ok=True)
     server.destroy()
     assert server.restore("--snapshot", earlier.name, "--no-newer-log").returncode == 3
-    unpurged = server.restore("--snapshot", earlier.name, "--log", server.kept)
-    assert unpurged.returncode == 3
-    assert "误写姓名" in unpurged.stderr
+    assert server.restore("--snapshot", earlier.name, "--log", server.kept).returncode == 0
+    assert not list((server.folder / "srv").rglob(f"{receipt.stem}*"))
+
+
+def test_nothing_is_restored_while_the_history_lacks_a_purge_that_the_log_names(server: BackedUp):
+    server.destroy()
+    log = server.kept.read_bytes()
+    (last,) = read_log(log)[0]
+    facts = {"moment": last.moment, "as_of": last.as_of, "engine": last.engine, "site": last.site}
+    purge = next_entry(log, {}, kind=LogKind.PURGE, record="ab" * 32, **facts)
+    server.kept.write_bytes(log + purge.line() + b"\n")
+
+    refused = server.restore("--log", server.kept)
+
+    assert refused.returncode == 3
+    assert "git push --force" in refused.stderr
     assert server.git(f"--git-dir={server.store}", "for-each-ref") == ""
+
+
+def test_a_list_taken_off_after_the_backup_stops_the_restore(server: BackedUp):
+    (server.root / LIST).unlink()
+    server.send_lists()
+    server.deliver()
+    server.destroy()
+
+    done = server.restore("--log", server.kept)
+
+    assert done.returncode == 3
+    assert "2026Q2--elderly" in done.stderr
+    assert not (server.www / "current").exists()
 
 
 def test_an_expired_list_is_left_out_and_the_backups_that_hold_it_age_out(server):

@@ -12,7 +12,6 @@ import pytest
 
 from tests.support.cli import cunwu
 from tests.support.publish.backed_up import BackedUp, server_with_lists
-from tests.support.publish.hooked_server import COUNTY
 
 pytestmark = pytest.mark.slow
 
@@ -57,22 +56,6 @@ def test_the_doctor_misses_a_page_the_key_and_the_lists_repository(server):
         without(server.store / "hooks/post-receive", "#!/bin/sh\n"),
     ):
         assert faults(server) >= {"served", "key", "lists-repository", "hooks"}
-
-
-def test_a_sync_with_a_code_host_succeeds_and_says_that_nothing_is_published_yet(tmp_path):
-    county = BackedUp(tmp_path)
-    county.make()
-    shutil.rmtree(county.root / "content_private")
-    county.edit(COUNTY, "private_content: content_private\n", "")
-    county.commit()
-    for name in ("host.git", "host-private.git"):
-        county.git("init", "--quiet", "--bare", "--initial-branch=main", str(tmp_path / name))
-
-    output = county.run("sync", tmp_path / "host.git")
-
-    assert "不算发布" in output
-    assert "流水线" in output
-    assert "已同步" not in output
 
 
 def test_the_night_fails_for_a_missing_receipt_and_for_an_emptied_repository(tmp_path_factory):

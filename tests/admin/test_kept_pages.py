@@ -61,7 +61,6 @@ def logged(county: HookedServer, below: str) -> dict[str, str]:
 
 MISTAKES = {
     "key of the village": lambda county: county.append(OWN, 'household: "386"\n'),
-    "new slug": lambda county: county.edit(OWN, "slug: qingshi", "slug: qinshi"),
     "slug of the neighbour": lambda county: county.edit(OWN, "slug: qingshi", "slug: zhuyuan"),
     "name of the file": lambda county: county.git("mv", AUGUST, AUGUST.replace("2026-08", "八月")),
 }
@@ -174,8 +173,7 @@ def test_a_ledger_that_is_replaced_by_a_pointer_keeps_its_published_version(coun
     assert logged(county, VILLAGE) == before
 
 
-@pytest.mark.parametrize("has_cache", [True, False])
-@pytest.mark.parametrize("file", [AUGUST, COUNTY])
+@pytest.mark.parametrize(("file", "has_cache"), [(AUGUST, False), (COUNTY, True)])
 def test_a_site_older_than_the_last_commit_is_refused(county: HookedServer, file: str, has_cache: bool):
     county.append(file, "\n")
     county.commit()

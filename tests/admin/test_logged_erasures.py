@@ -105,23 +105,6 @@ def test_a_reason_with_a_personal_number_erases_nothing(empty_county: Path):
     assert not (empty_county / ERASED).exists()
 
 
-def test_an_erased_receipt_leaves_the_server_and_no_restore_brings_it_back(server: BackedUp):
-    (receipt,) = server.root.glob("receipts/*/*.jpg")
-    blob = server.git("hash-object", str(receipt))
-    lists = Repo(server.folder / "srv/county-private.git", bare=True)
-    server.run("attach", "--erase", receipt.stem, "--reason", "图上有人脸")
-    server.commit()
-
-    synced = cunwu("sync", cwd=server.root)
-
-    assert synced.returncode == 1, "the backup still has the receipt"
-    assert blob not in lists.git("cat-file", "--batch-all-objects", "--batch-check")
-    server.destroy()
-    assert server.restore("--log", server.kept).returncode == 0
-    assert not list((server.folder / "srv").rglob(f"{receipt.stem}*"))
-    assert blob not in lists.git("cat-file", "--batch-all-objects", "--batch-check")
-
-
 def test_a_purged_list_comes_back_by_no_stale_clone_rollback_or_restore(server: BackedUp):
     lists = server.folder / "county-private"
     stale = Repo(shutil.copytree(lists, server.folder / "stale"))

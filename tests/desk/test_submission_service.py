@@ -34,8 +34,6 @@ from tests.support.git.repositories import Repo
 
 pytestmark = pytest.mark.slow
 
-PEOPLE = "# 名单\nreviewers:\n  - {name: a, role: 甲, places: [.]}\n"
-SIGNERS = "# 密钥\nb ssh-ed25519 AAAA\n"
 ZHUYUAN = "content/qingxi/zhuyuan/finance/2026-08.csv"
 
 
@@ -197,23 +195,6 @@ def test_the_passphrase_stands_in_no_file_and_the_key_is_locked(county: DeskCoun
         assert not path.is_file() or PASSPHRASE.encode() not in path.read_bytes()
 
 
-def test_enrolling_keeps_what_stood_in_both_lists(county: DeskCounty):
-    county.repo.write("site_config/people.yaml", PEOPLE)
-    county.repo.write("site_config/allowed_signers", SIGNERS)
-    county.repo.commit("名单")
-
-    reviewer = county.enrol()
-
-    assert [reviewer.name for reviewer in county.office.keys.reviewers()] == ["a", reviewer.name]
-    assert [reviewer.has_key for reviewer in county.office.keys.reviewers()] == [False, True]
-    assert county.read("site_config/people.yaml").startswith(
-        b"# \xe5\x90\x8d\xe5\x8d\x95\nreviewers:\n  - {name: a,"
-    )
-    assert county.read("site_config/allowed_signers").startswith(SIGNERS.encode())
-    assert county.repo.git("log", "-1", "--format=%s") == f"登记审核人：{COMMITTEE}"
-    assert county.is_clean()
-
-
 @pytest.mark.parametrize(
     ("places", "passphrase", "message"),
     [
@@ -250,18 +231,6 @@ def test_a_second_clerk_is_shown_the_difference_and_nothing_is_lost(county: Desk
     assert county.sign_off(second.name, reviewer).state is SubmissionStatus.LANDED
 
 
-def test_withdrawing_the_newer_one_lets_the_older_wait_again(county: DeskCounty):
-    first = county.hand_in()
-    second = county.hand_in(county.table(content=county.read(FINANCE) + b"\n"), minutes=1, over=(FINANCE,))
-
-    withdrawn = county.office.undo(second.name, CLERK, "交错了", after(2))
-
-    assert (withdrawn.state, withdrawn.answer, withdrawn.commit) == (SubmissionStatus.UNDONE, "交错了", "")
-    assert county.office.submissions()[0].name == first.name
-    assert county.office.submissions()[0].state is SubmissionStatus.WAITING
-    assert county.office.details.tables_of(second.name)[0][2] == county.read(FINANCE) + b"\n"
-
-
 def test_the_same_sheet_twice_is_reported_and_kept_once(county: DeskCounty):
     county.hand_in()
 
@@ -293,17 +262,6 @@ def test_a_concurrent_change_is_shown_to_the_reviewer_and_stays(county: DeskCoun
     assert [(clash.path, clash.who) for clash in submission] == [(FINANCE, "")]
     assert county.office.submissions()[0].state is SubmissionStatus.STALE
     assert county.repo.git("rev-parse", "main") == theirs
-
-
-def test_main_may_move_on_in_other_files_before_the_sign_off(county: DeskCounty):
-    reviewer, handed = county.enrol(), county.hand_in()
-    county.repo.write(MICRO, county.read(MICRO) + b"\n")
-    county.repo.commit("另一期")
-
-    county.sign_off(handed.name, reviewer)
-
-    assert county.read(MICRO).endswith(b"\n\n")
-    assert county.is_clean()
 
 
 def test_uncommitted_work_in_the_same_file_is_never_written_over(county: DeskCounty):

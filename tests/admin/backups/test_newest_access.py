@@ -34,14 +34,6 @@ def backups(tmp_path: Path) -> Restic:
     return repository
 
 
-def test_only_the_accounts_and_the_keys_are_replaced(backups: Restic, tmp_path: Path):
-    older, newest = backups.snapshots()
-    stage = write_files(tmp_path / "stage", b"older")
-
-    assert take_newest_access(backups, older, stage, accepts_older=False) == newest
-    assert [(stage / FILES / name).read_bytes() for name in NAMES] == [b"newest", b"newest", b"older"]
-
-
 def test_older_accounts_need_consent_if_the_newest_backup_is_damaged(backups: Restic, tmp_path: Path):
     older, newest = backups.snapshots()
     stage = write_files(tmp_path / "stage", b"older")

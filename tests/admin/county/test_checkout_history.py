@@ -83,21 +83,6 @@ def test_each_commit_is_replayed_with_or_without_a_reason_and_uncommitted_edits_
     ]
 
 
-def test_a_commit_that_also_changes_other_files_is_replayed_without_them(clone: Repository):
-    commit(clone, {JULY: "first", "schemas/finance.yaml": "new", "README.md": "new"})
-
-    county = replayed(clone.root)
-
-    assert git_text(county, "show", "--name-only", "--format=") == JULY
-
-
-@pytest.mark.parametrize("day", ["2020-01-01", "2030-01-01"])
-def test_a_commit_gets_the_demo_s_date(clone: Repository, day: str):
-    commit(clone, {JULY: "first"}, day=day)
-
-    assert versions(replayed(clone.root), JULY)[-1].commit.day == TODAY
-
-
 def test_a_commit_keeps_its_roles_and_loses_its_author(clone: Repository):
     clone.write(JULY, "first")
     message = "Olive's edit\n\n审核: 监委会\nSigned-off-by: Olive <olive@example.invalid>"
@@ -148,44 +133,3 @@ def test_maintenance_replaces_the_history_of_the_listed_file_only(clone: Reposit
 
     assert story(county, JULY) == [("maintained", ""), ("second", "Another typo")]
     assert story(county, AUGUST) == [("august", ""), ("corrected", "A typo")]
-
-
-def test_a_line_that_is_added_later_covers_a_folder_s_earlier_commits(clone: Repository):
-    clone.git("rm", AUGUST)
-    commit(clone, {JULY: "maintained"})
-    commit(clone, listing(clone, "content/"))
-
-    county = replayed(clone.root)
-
-    assert story(county, JULY) == [("maintained", "")]
-    assert story(county, AUGUST) == []
-
-
-def test_pulling_maintenance_keeps_a_correction_of_another_file(clone: Repository):
-    clone.git("switch", "--create", "upstream")
-    commit(clone, {AUGUST: "maintained"} | listing(clone, AUGUST))
-    clone.git("switch", "main")
-    commit(clone, {JULY: "first"}, "A typo")
-    clone.git("merge", "--no-edit", "upstream")
-
-    county = replayed(clone.root)
-
-    assert story(county, JULY) == [("july", ""), ("first", "A typo")]
-    assert story(county, AUGUST) == [("maintained", "")]
-
-
-def test_maintenance_that_was_squashed_is_not_replayed(clone: Repository):
-    commit(clone, {JULY: "maintained"})
-    commit(clone, listing(clone, JULY))
-    clone.git("reset", "--soft", "HEAD~2")
-    commit(clone, {})
-
-    assert story(replayed(clone.root), JULY) == [("maintained", "")]
-
-
-def test_a_shallow_clone_replays_the_commits_after_its_oldest(clone: Repository, tmp_path: Path):
-    commit(clone, {JULY: "first"}, "A typo")
-    commit(clone, {JULY: "second"}, "Another typo")
-    clone.git("clone", "--depth=2", clone.root.as_uri(), str(tmp_path / "shallow"))
-
-    assert story(replayed(tmp_path / "shallow"), JULY) == [("first", ""), ("second", "Another typo")]

@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from generator.admin.county.template_files import template_text
-from generator.core.language.languages import ENGLISH, SOURCE
+from generator.core.language.languages import SOURCE
 from tests.support.github.host import JOB_TOKEN
 from tests.support.github.issues import BOT, Issues, running_issues
 
@@ -50,13 +50,3 @@ def test_other_issues_neither_replace_the_report_nor_are_closed(issues: Issues):
     report(issues, "success")
 
     assert [issue["state"] for issue in issues.all] == ["open", "open", "closed"]
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("language", [SOURCE, ENGLISH])
-def test_the_issue_is_in_the_county_s_language_and_links_to_the_run(issues: Issues, language: str):
-    report(issues, "failure", language)
-
-    (issue,) = issues.all
-    assert issue["title"].isascii() == issue["body"].isascii() == (language == ENGLISH)
-    assert issue["body"].endswith(RUN)

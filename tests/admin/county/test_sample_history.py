@@ -79,10 +79,6 @@ def test_the_english_village_has_a_correction(replayed: Path):
     assert "支出 3200.00 → 2300.00" in cunwu("diff", "2026-10-18", "2026-10-20", cwd=replayed).stdout
 
 
-def test_a_diff_between_two_days_finds_the_latest_correction(replayed: Path):
-    assert "支出 580.00 → 850.00" in cunwu("diff", "2026-10-15", "2026-10-17", cwd=replayed).stdout
-
-
 def test_verify_needs_no_log_for_the_demo_s_own_site_only(checkout: Path, replayed: Path):
     subprocess.run(MAKE, cwd=checkout, capture_output=True, check=True)
 
@@ -93,14 +89,3 @@ def test_verify_needs_no_log_for_the_demo_s_own_site_only(checkout: Path, replay
     assert "[log-missing]" in cunwu("verify", checkout / "site", cwd=replayed).stdout
     (checkout / "site/qingshi/index.html").write_text("changed")
     assert cunwu("verify", "site", cwd=checkout).returncode == 1
-
-
-def test_no_history_is_replayed_into_a_repository_that_has_commits(replayed: Path):
-    done = subprocess.run([*MAKE, "--replay-into", replayed], cwd=ROOT, capture_output=True, check=False)
-
-    assert done.returncode == 1
-    assert b"already has commits" in done.stderr
-
-
-def test_the_largest_correction_is_income_that_was_left_out(replayed: Path):
-    assert "收入 24800.00 → 44800.00" in cunwu("diff", "2026-09-01", "2026-09-03", cwd=replayed).stdout

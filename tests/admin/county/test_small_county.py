@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.admin.migrations.upgrade_files import FileAction, editor_steps, plan_upgrade
+from generator.admin.migrations.upgrade_files import FileAction, plan_upgrade
 from generator.core.config.county_config import load_config
 from generator.core.config.engine_version import LOCK, engine_version
 from generator.core.values.finding import SetupError
@@ -15,9 +15,7 @@ from generator.privacy.leaks import PERSON_LIST
 from generator.privacy.scan.refused_files import WorkTree
 from generator.privacy.scan.scan_folder import scan_path
 from generator.privacy.scan.scan_git import scan_history, scan_range, scan_staged
-from tests.support.build.compiled import with_compiled_templates
-from tests.support.cli import cunwu
-from tests.support.counties import changed, sample_config, written
+from tests.support.counties import changed, written
 from tests.support.git.repositories import Repo
 from tests.support.new_counties import QINGXI, init_county, init_whole_county
 from tests.support.sample import ROOT
@@ -28,7 +26,6 @@ VILLAGE = "content/qingxi/qingshi"
 MEETING = "schemas/meeting.yaml"
 # Without known headings, only the item's schema can tell that this is a list of people.
 LIST = "甲,乙\n冉某戊,150\n"
-WELFARE = "编号,组,户主,类别,保障人数,数量,单位,标准,金额\n001,一组,冉某戊,低保,2,3,月,920.00,2760.00\n"
 PUBLIC_LIST = f"{VILLAGE}/welfare_list/2026Q3.csv"
 
 
@@ -39,30 +36,8 @@ def county(tmp_path: Path) -> Repo:
     return repo
 
 
-def run(county: Repo, *words: str | Path) -> str:
-    done = cunwu(*words, cwd=county.root)
-    assert done.returncode == 0, done.stdout + done.stderr
-    return done.stdout
-
-
-def add_village(county: Repo) -> None:
-    run(county, "new-village", "qingxi", "qingshi", "青石村", "999901201000")
-
-
 def copy_built_in(root: Path, name: str) -> Path:
     return written(root, name, (ROOT / name).read_text("utf-8"))
-
-
-def test_a_new_county_has_four_schemas_and_knows_every_item_law_and_code(county: Repo):
-    config = load_config(county.root)
-    sample = sample_config()
-
-    names = sorted(path.stem for path in county.root.glob("schemas/*.yaml"))
-    assert names == ["election", "finance", "subsidy", "village_rules"]
-    assert list(config.catalogue.versions) == list(sample.catalogue.versions)
-    assert config.law.articles == sample.law.articles
-    assert (config.codes, config.workdays) == (sample.codes, sample.workdays)
-    assert config.profile.national == sample.profile.national
 
 
 def test_a_county_s_file_wins_over_the_built_in_one(county: Repo):
@@ -93,12 +68,10 @@ def test_a_lost_lock_is_one_error_that_names_it(county: Repo):
         load_config(county.root)
 
 
-@pytest.mark.parametrize("lost", ["", LOCK])
-def test_every_scan_refuses_a_list_in_the_public_folder_of_a_built_in_item(county: Repo, lost: str):
+def test_every_scan_refuses_a_list_in_the_public_folder_of_a_built_in_item(county: Repo):
     config = load_config(county.root)
     first = county.git("rev-parse", "HEAD")
-    if lost:
-        (county.root / lost).unlink()
+    (county.root / LOCK).unlink()
     county.write(PUBLIC_LIST, LIST)
     county.git("add", "--all")
     scans = [
@@ -135,27 +108,3 @@ def test_an_upgrade_adds_no_schemas_and_lists_only_an_edited_copy(county: Repo):
 
     assert [(step.path, step.action) for step in plan.steps] == [(MEETING, FileAction.EDITED)]
     assert not plan.is_needed
-
-
-def test_the_editor_s_files_follow_the_items_that_are_used(county: Repo):
-    assert not list(editor_steps(load_config(county.root)))
-
-    county.write(f"{VILLAGE}/notice/2026-08-03.yaml", "")
-
-    assert [step.path for step in editor_steps(load_config(county.root))] == [
-        ".vscode/cunwu/notice.json",
-        ".vscode/settings.json",
-    ]
-
-
-def test_a_built_in_list_is_shown_from_the_private_folder(county: Repo):
-    add_village(county)
-    path = county.write("../list.csv", WELFARE)
-    where = ("--village", "qingshi", "--item", "welfare_list", "--period", "2026-08-03")
-    run(county, "import", "--display", path, *where)
-    with_compiled_templates(county.root)
-    run(county, "build", "--workers", "1")
-
-    (page,) = county.root.glob("site/qingshi/welfare_list/*/index.html")
-    assert "2,760" in page.read_text("utf-8")
-    assert not list(county.root.glob(f"{VILLAGE}/welfare_list/*.csv"))

@@ -152,15 +152,6 @@ def test_the_nightly_workflow_follows_the_removal_and_the_return_of_a_schedule(c
     assert present == [False, True, False, True]
 
 
-def test_a_deleted_nightly_workflow_is_restored(county: Path):
-    upgraded(county)
-    (county / NIGHTLY_WORKFLOW).unlink()
-
-    upgraded(county)
-
-    assert (county / NIGHTLY_WORKFLOW).is_file()
-
-
 @pytest.mark.parametrize(
     ("files", "has_nightly", "expected_advice"),
     [

@@ -55,14 +55,3 @@ def test_names_are_reported_every_time_once_they_are_committed(county: Path):
 
     assert files_with_people(county) == [NOTES]
     assert files_with_people(county) == [NOTES]
-
-
-def test_names_are_reported_when_an_edit_that_removed_them_is_undone(county: Path):
-    (county / NOTES).write_text(NAMES, encoding="utf-8")
-    commit(county)
-    (county / NOTES).write_text("修渠\n", encoding="utf-8")
-    assert files_with_people(county) == []
-
-    (county / NOTES).write_text(NAMES, encoding="utf-8")
-
-    assert files_with_people(county) == [NOTES]

@@ -12,7 +12,7 @@ from generator.admin.county.template_files import PIPELINES
 from generator.admin.migrations.upgrade_files import FileAction, apply_upgrade, plan_upgrade
 from generator.core.config.engine_version import engine_version
 from generator.core.values.finding import SetupError
-from tests.support.git.released_counties import COUNTIES, unpack_county
+from tests.support.git.released_counties import unpack_county
 
 OLD, NEW = "0.0.9", "0.1.0"
 SCHEMA, SCRIPT, PIPELINE = "schemas/finance.yaml", "ci/publish.sh", ".gitlab-ci.yml"
@@ -141,9 +141,8 @@ def test_the_line_ends_of_a_windows_clone_are_no_edit(county: Path):
 
 
 # The pipelines of 29364e62a and later releases already run the clean-up.
-@pytest.mark.parametrize("release", list(COUNTIES)[: list(COUNTIES).index("29364e62a")])
-def test_the_unedited_pipelines_of_every_release_get_the_clean_up(release: str, tmp_path: Path):
-    root = unpack_county(release, tmp_path).root
+def test_the_unedited_pipelines_of_an_old_release_get_the_clean_up(tmp_path: Path):
+    root = unpack_county("1522c920f", tmp_path).root
     plan = plan_upgrade(root, engine_version())
 
     apply_upgrade(root, plan)

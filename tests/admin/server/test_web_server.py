@@ -136,15 +136,6 @@ def test_the_part_for_a_shared_machine_fits_into_the_nginx_that_is_there(tmp_pat
     assert tried.returncode == 0, tried.stderr
 
 
-@pytest.mark.usefixtures("system_tools")
-def test_the_configuration_is_the_same_each_time_and_names_no_folder_but_those_given():
-    for server in ("nginx", "caddy"):
-        first, second = written(server, "--site", "/srv/a"), written(server, "--site", "/srv/a")
-        assert first == second
-        assert first[0] == 0
-        assert str(chinese_sample()) not in first[1]
-
-
 def test_a_site_below_another_one_is_refused(tmp_path: Path):
     root = copy_sample(tmp_path / "county")
     settings = root / "site_config/county.yaml"

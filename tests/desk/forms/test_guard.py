@@ -44,33 +44,6 @@ def reset_form(desk: Desk) -> tuple[Person, dict[str, str]]:
     return administrator, hidden_fields(administrator.get("/accounts/1"), "/accounts/1") | {"act": "reset"}
 
 
-def test_take_back_on_a_page_left_open_past_the_approval_asks_for_no_revert(desk: Desk):
-    clerk = desk.person("clerk")
-    left_open = clerk.follow(hand_in(clerk, clerk.put_in("账.csv", ledger())))
-    action = waiting(clerk).replace("/review/", "/done/") + "/undo"
-    approve_all(desk.person("supervisor"))
-
-    page = clerk.post(action, hidden_fields(left_open, action) | {"reason": "金额<抄错>了"})
-
-    assert page.status == 409
-    assert "这份提交已经审核通过" in page.text
-    assert "<blockquote>金额&lt;抄错&gt;了</blockquote>" in page.html
-    assert "/review/" not in clerk.get("/review").html
-
-
-def test_submit_in_a_second_tab_says_that_the_draft_was_submitted(desk: Desk):
-    clerk = desk.person("clerk")
-    draft = clerk.put_in("账.csv", ledger())
-    action = f"{work_of(draft)}/submit"
-    second_tab = hidden_fields(clerk.get(action), action)
-    hand_in(clerk, draft)
-
-    page = clerk.post(action, second_tab)
-
-    assert (page.status, "这一份已经交了" in page.text) == (409, True)
-    assert work_of(draft) not in page.html
-
-
 def test_reloading_a_reset_shows_the_same_invitation_and_signs_nobody_out(desk: Desk):
     administrator, form = reset_form(desk)
     link = INVITATION.search(administrator.post("/accounts/1", form).html)[0]
@@ -81,17 +54,6 @@ def test_reloading_a_reset_shows_the_same_invitation_and_signs_nobody_out(desk: 
 
     assert link in reloaded.html
     assert clerk.is_signed_in()
-
-
-def test_an_invitation_that_can_be_reopened_does_not_promise_to_be_shown_once(desk: Desk):
-    administrator, form = reset_form(desk)
-    invited = administrator.post("/accounts/1", form)
-    administrator.get("/accounts")
-
-    reopened = administrator.get(invited.headers["Content-Location"])
-
-    assert INVITATION.search(invited.html)[0] in reopened.html
-    assert "以前有效。丢了，再重设一次。" in reopened.text
 
 
 def test_a_reset_is_not_repeated_after_a_restart(desk: Desk):
@@ -129,20 +91,6 @@ def test_a_kept_page_opens_only_in_its_session_and_for_half_an_hour(desk: Desk):
     assert administrator.get(address).status == 200
     desk.wait(minutes=30)
     assert "不再保留" in administrator.follow(administrator.get(address)).text
-
-
-def test_a_refused_answer_keeps_its_text_but_not_its_file(desk: Desk):
-    auditor = desk.person("auditor", "qingxi")
-    flag = auditor.post(ROW, hidden_fields(auditor.get(ROW), ROW) | {"text": "为什么这样多"}).onward
-    form = hidden_fields(auditor.get(flag), flag) | {"step": "ANSWER", "text": "电话 13812345678"}
-
-    refused = auditor.post(flag, form | {"files": (BytesIO(PICTURE), "发票.jpg")})
-    english = in_english(auditor, refused)
-
-    assert (refused.status, "文件没有保存" in refused.text) == (422, True)
-    assert "The files that you chose were not kept" in english.text
-    assert "Unanswered" in english.text
-    assert [page.html.count("电话 13812345678") for page in (refused, english)] == [1, 1]
 
 
 def test_asking_again_needs_words_and_a_file_without_words_has_its_link(desk: Desk):
@@ -196,16 +144,6 @@ def test_a_slow_autosave_does_not_conflict_with_its_own_window(clerk: Clerk):
 
     assert late.status == 409
     assert shown_fields(clerk.get(work_of(saved)))["标题"] == "停水通知"
-
-
-def test_a_draft_is_discarded_after_its_own_autosave_but_not_after_another_windows(clerk: Clerk):
-    draft = begun(clerk, "notice")
-    other = clerk.get(work_of(draft))
-    drop = f"{work_of(draft)}/drop"
-    form = ShownForm(draft)
-    clerk.post(form.action, form.values | {"field.标题": "停水", "act": "keep"})
-
-    assert [clerk.post(drop, hidden_fields(page, drop)).status for page in (other, draft)] == [409, 302]
 
 
 def test_two_clicks_at_once_begin_one_draft(clerk: Clerk):

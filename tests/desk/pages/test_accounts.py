@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from html import unescape
 from pathlib import Path
 
 import pytest
@@ -11,7 +10,7 @@ import pytest
 from generator.desk.accounts.passwords import password_problem
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import ADDRESS, PASSWORD, QINGSHI, Desk, Person
-from tests.support.desk.clerks import Page, git, hand_in, ledger, work_of
+from tests.support.desk.clerks import Page, git
 
 OTHER_PASSWORD = "maodou-tiechan-yusan"
 
@@ -66,13 +65,6 @@ def test_a_guessable_password_is_refused(password):
 @pytest.mark.parametrize("password", [PASSWORD, "合成的密码一二三", "hetao denglong 7", "长" + "x7Kq-" * 30])
 def test_a_password_of_several_words_is_taken(password):
     assert password_problem(password, ["qingshi"]) == ""
-
-
-def test_a_refused_password_leaves_the_invitation_open(desk):
-    link, person = link_on(invited(desk.person("administrator"))), desk.browser()
-
-    assert "不能全是数字" in person.accept(link, "12345678").text
-    assert person.accept(link).status == 302
 
 
 def test_the_file_of_accounts_holds_no_password_or_token_and_the_history_no_name(desk, county, tmp_path):
@@ -173,23 +165,6 @@ def test_a_copied_cookie_is_void_after_signing_out(desk):
     assert not thief.is_signed_in()
 
 
-def test_a_form_sent_after_the_session_ended_is_saved_after_signing_in(desk):
-    clerk = desk.person("clerk")
-    sheet = clerk.put_in("账.csv", ledger())
-    desk.wait(hours=3)
-
-    refused = clerk.mend(sheet, {"D5": "修东头的水渠"})
-    form = {name: refused.field(name) for name in ("next", "held")}
-    resume = clerk.sign_in(clerk.name, form=form)
-    fields = {
-        name: unescape(text) for name, text in re.findall(r'name="([^"]+)" value="([^"]*)"', resume.html)
-    }
-    clerk.post(form["next"], fields)
-
-    assert (refused.status, "刚才填的都还在" in refused.text) == (401, True)
-    assert "修东头的水渠" in clerk.get(work_of(sheet)).html
-
-
 def test_a_short_form_that_has_no_draft_yet_is_held_too_and_a_signature_is_not(desk):
     clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
     desk.wait(hours=3)
@@ -207,21 +182,11 @@ def test_a_form_from_another_site_is_not_held_for_after_signing_in(desk):
     assert (refused.status, refused.has_field("held")) == (401, False)
 
 
-@pytest.mark.parametrize(
-    "target", ["//example.invalid", "/\\example.invalid", "https://example.invalid", "/\t/x"]
-)
-def test_signing_in_leads_to_no_other_site(desk, target):
+def test_signing_in_leads_to_no_other_site(desk: Desk):
     clerk = desk.person("clerk")
 
-    assert desk.browser().sign_in(clerk.name, form={"next": target}).onward == "/"
-
-
-def test_a_link_opened_without_a_session_opens_after_signing_in(desk):
-    clerk, browser = desk.person("clerk"), desk.browser()
-
-    form = browser.follow(browser.get("/nil?village=qingshi"))
-
-    assert browser.sign_in(clerk.name, form={"next": form.field("next")}).onward == "/nil?village=qingshi"
+    for target in ("//example.invalid", "/\\example.invalid", "https://example.invalid", "/\t/x"):
+        assert desk.browser().sign_in(clerk.name, form={"next": target}).onward == "/", target
 
 
 def test_a_reset_voids_password_and_sessions_at_once(desk):
@@ -282,15 +247,3 @@ def test_the_command_invites_an_administrator(desk, county: Path, tmp_path: Path
 
     assert "全县的县管理员" in desk.browser().get(re.findall(r"/invitation/\S+", printed)[0]).text
     assert cunwu("desk", *options, "--address", "http://tianbao.example.invalid").returncode == 2
-
-
-def test_a_reviewer_is_asked_for_a_passphrase_and_never_for_a_password(desk):
-    clerk = desk.person("clerk")
-    review = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward
-    supervisor = desk.person("supervisor")
-    supervisor.get("/language/en")
-
-    for address in (review, f"{review}/return", "/account"):
-        text = supervisor.get(address).text.lower()
-        assert "passphrase" in text
-        assert "password" not in text

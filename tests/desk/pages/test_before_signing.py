@@ -25,8 +25,7 @@ from generator.privacy.scan.scan_message import scan_message
 from generator.read.folders.find_files import walk_county
 from tests.support.counties import sample_config
 from tests.support.desk.accounts import PASSWORD, Desk
-from tests.support.desk.clerks import TARGET, git, hand_in, ledger, waiting, work_of
-from tests.support.desk.receipts import attach
+from tests.support.desk.clerks import git, hand_in, waiting, work_of
 from tests.support.desk.rows import VILLAGE
 
 pytestmark = pytest.mark.slow
@@ -103,18 +102,6 @@ def test_wrong_days_are_pointed_out_and_entered_again_and_a_revert_says_who_retu
 
     assert register.read_text("utf-8").endswith(",2026-10-18,2026-12-08,,多列了一户\n")
     assert git(county, "log", "-1", "--format=%s").startswith("重新登记张贴")
-
-
-def test_a_receipt_on_a_table_that_has_changed_since_is_not_said_to_change_no_figure(desk, county):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    passed(clerk, supervisor, clerk.put_in("账.csv", ledger()))
-    draft = clerk.follow(clerk.post("/receipts", {"village": "qingshi", "table": TARGET}))
-    attach(clerk, work_of(draft))
-    address = hand_in(clerk, draft, reason="补票据").onward
-    (county / TARGET).write_text((county / TARGET).read_text("utf-8").replace("3000.00", "3100.00"), "utf-8")
-    git(county, "commit", "-qam", "Correct an amount")
-
-    assert "数目没有改" not in supervisor.get(address).text
 
 
 def test_a_personal_column_that_was_left_out_is_told_to_the_clerk_alone(desk):

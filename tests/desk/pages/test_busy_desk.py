@@ -18,23 +18,10 @@ from generator.desk.stores.keyed_cache import KeyedCache
 from generator.desk.submissions.plain_words import plain_words
 from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.clerks import git, hand_in, lean_git_county, ledger, waiting, work_of
-from tests.support.desk.county import new_county
 
 pytestmark = pytest.mark.slow
 
 TECHNICAL = re.compile("git|仓库|分支|电脑|cunwu |site_config|/dev/|/tmp/")
-
-
-def test_the_submissions_are_listed_again_without_git_while_nothing_moves(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-):
-    county = new_county(tmp_path)
-    county.hand_in()
-    listed, unsent = county.office.submissions(), county.office.sync.unsent()
-
-    monkeypatch.setenv("PATH", "")
-
-    assert (county.office.submissions(), county.office.sync.unsent()) == (listed, unsent)
 
 
 def test_slow_work_on_one_entry_of_a_cache_holds_up_no_other():

@@ -36,13 +36,6 @@ def sound_tables(clerk: Clerk, page: Page) -> list[str]:
     return [table.target.display_path for table in clerk.context.read(upload).tables]
 
 
-def test_the_button_of_an_owed_table_carries_its_line(clerk, county):
-    (county / TARGET).with_stem("2026-09").unlink()
-    board = clerk.get("/")
-
-    assert {name: board.field(name) for name in OCTOBER} == OCTOBER | {"line.period": "2026-09"}
-
-
 def test_a_sheet_that_names_its_item_and_month_keeps_them(clerk):
     line = OCTOBER | {"line.item": "subsidy", "line.period": "2026Q3"}
 

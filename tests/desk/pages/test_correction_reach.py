@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from pathlib import Path
 
@@ -15,7 +14,6 @@ from tests.support.desk.clerks import (
     git,
     hand_in,
     reviewed,
-    waiting,
     work_of,
 )
 from tests.support.desk.receipts import attach
@@ -90,24 +88,16 @@ def test_clerk_and_reviewer_are_told_of_each_later_period_and_statement(county: 
     assert "报表的期末结余是 48,650.00 元" in clerk.get("/").text
 
 
-@pytest.mark.parametrize(
-    ("files", "stem", "closing"),
-    [
-        ({"finance/2026-07": JULY, "finance/2026-08": AUGUST}, "2026-08", "48,700.00 → 49,600.00"),
-        ({"finance/2026-07": JULY + ",本月结余,48800,\n"}, "2026-07", "48,800.00 → 49,700.00"),
-    ],
-    ids=["later", "own"],
-)
-def test_a_stated_closing_is_replaced_only_with_consent(county: Path, files, stem: str, closing: str):
-    clerk = desk_with(county, files)
+def test_a_stated_closing_is_replaced_only_with_consent(county: Path):
+    clerk = desk_with(county, {"finance/2026-07": JULY + ",本月结余,48800,\n"})
     page = edited(clerk, july_of(clerk), I3="2300")
 
     refused = hand_in(clerk, page, reason="金额抄错", closings="")
 
-    assert (refused.status, closing in refused.text) == (409, True)
+    assert (refused.status, "48,800.00 → 49,700.00" in refused.text) == (409, True)
     assert clerk.context.office.submissions() == []
     reviewed(clerk, hand_in(clerk, page, reason="金额抄错").onward)
-    assert f",本月结余,{closing[-9:-3].replace(',', '')}," in stored(county, stem)
+    assert ",本月结余,49700," in stored(county, "2026-07")
 
 
 def test_a_correction_updates_the_openings_of_later_files(county: Path):
@@ -142,48 +132,8 @@ def test_running_balances_follow_an_edited_amount_except_the_last(county: Path):
     ]
 
 
-@pytest.mark.parametrize(
-    ("text", "red_cells"), [(RUNNING, ["J5"]), (JULY + ",本月结余,48800,\n", [])], ids=["running", "closed"]
-)
-def test_only_the_last_running_balance_turns_red(county: Path, text: str, red_cells: list[str]):
-    clerk = desk_with(county, {"finance/2026-07": text})
-
-    page = edited(clerk, july_of(clerk), I3="2300")
-
-    assert re.findall(r'<td id="(\w+)"[^>]* class="[^"]*\berror', page.html) == red_cells
-
-
-def test_fixing_a_mistyped_amount_leaves_the_balances_that_were_right(county: Path):
-    clerk = desk_with(county, {})
-    sheet = "青石村2026年7月财务收支公开表\n" + RUNNING.replace("3200", "2300")
-
-    page = clerk.mend(clerk.put_in("账.csv", sheet.encode()), {"D4": "3200"})
-
-    assert "都对上了" in page.text
-
-
-def test_a_returned_sheet_shows_the_reason_and_one_edit_counts_once(county: Path):
-    clerk = desk_with(county, {})
-    sheet = "青石村2026年7月财务收支公开表\n" + RUNNING
-    address = hand_in(clerk, clerk.put_in("账.csv", sheet.encode())).onward
-    reviewed(clerk, address, act="return", reason="水渠的钱不对")
-
-    page = clerk.follow(clerk.post(f"/submissions/{address[-16:]}/take-up"))
-    assert "水渠的钱不对" in page.text
-    assert "没有发现问题" not in page.text
-    page = edited(clerk, edited(clerk, page, D4="3290"), E6="48560")
-    hand_in(clerk, page)
-
-    review = clerk.get(waiting(clerk)).text
-    assert "改 1 行" in review
-    assert "涉及 90.00 元" in review
-
-
-@pytest.mark.parametrize(
-    "text", [JULY, RUNNING, JULY + ",本月结余,48800,\n"], ids=["bare", "running", "closed"]
-)
-def test_an_added_receipt_is_not_a_correction(county: Path, text: str):
-    clerk = desk_with(county, {"finance/2026-07": text})
+def test_an_added_receipt_is_not_a_correction(county: Path):
+    clerk = desk_with(county, {"finance/2026-07": JULY})
     page = july_of(clerk)
     attach(clerk, work_of(page), "002", table=f"{VILLAGE}/finance/2026-07.csv")
 

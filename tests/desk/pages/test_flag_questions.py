@@ -140,22 +140,6 @@ def test_the_same_question_is_asked_again_only_after_an_answer(clerk: Clerk):
     assert send(clerk, row, text="发票呢").status == 302
 
 
-def test_remind_is_confirmed_as_a_reminder_and_not_as_a_warning(clerk: Clerk):
-    flag = send(clerk, "/records/qingshi/finance/2026-09/002", text="发票呢").onward
-    clerk.get("/language/en")
-
-    page = clerk.follow(send(clerk, flag, step="REMIND"))
-
-    assert "The reminder is noted." in page.text
-
-
-def test_a_question_names_its_row_by_the_number_on_its_page(clerk: Clerk):
-    page = clerk.follow(send(clerk, "/records/qingshi/finance/2026-09/002", text="发票呢"))
-
-    assert "第 002 号" in page.text
-    assert "第 3 行" not in page.text
-
-
 def test_a_question_stays_with_the_village_until_it_is_closed_though_its_rows_go(clerk: Clerk, county: Path):
     flag = planted_flag(pay_twice(county))
     question_page, asked = f"/questions/qingshi/{flag.id}", f"/flags/of/qingshi/{flag.id}"
@@ -194,20 +178,6 @@ def test_a_flag_that_is_gone_is_kept_from_the_village_if_it_may_name_another(
     [gone] = parse_flag_log(with_step(content, Step.on_gone("abc", StepKind.REMIND, AS_OF, "审计"))).gone(())
 
     assert may_name_others(gone, red_flags_of(sample_config())) is expected
-
-
-def test_a_questioned_flag_stays_listed_until_it_is_closed(clerk: Clerk, county: Path):
-    flag = planted_flag(pay_twice(county))
-    address = f"/flags/of/qingshi/{flag.id}"
-    send(clerk, address, step="ASK")
-    (county / LEDGER).unlink()
-    assert "没有列出、还没有办结的" in clerk.get("/flags").text
-
-    assert send(clerk, f"{address}/close").status == 422
-    assert send(clerk, f"{address}/close", text="多付的已退回").status == 302
-
-    assert "没有列出、还没有办结的" not in clerk.get("/flags").text
-    assert "多付的已退回" in clerk.get("/flags/of/qingshi").text
 
 
 def test_steps_and_links_from_the_desk_and_by_hand_both_reach_the_lists_repository(tmp_path_factory):

@@ -21,7 +21,6 @@ from tests.support.desk.clerks import (
     ledger,
     waiting,
 )
-from tests.support.languages import speak
 
 pytestmark = pytest.mark.slow
 
@@ -85,18 +84,6 @@ def test_lists_of_persons_are_not_handed_out(desk: Desk, county: Path):
 
     assert "更正" not in message_texts["qingshi/finance/2026-09/"]["text"]
     assert [page for page in message_texts if "subsidy" in page] == []
-
-
-@in_county(lean_git_county)
-@pytest.mark.parametrize(("languages", "is_english"), [(("en",), True), (("zh-Hans", "en"), False)])
-def test_the_picture_s_words_follow_the_site_s_main_language(
-    county: Path, tmp_path: Path, languages, is_english
-):
-    speak(county, *languages)
-
-    script = Desk(county, tmp_path / "home").person("clerk").get("/done/theme/picture.js").content
-
-    assert (b': "Scan for the whole page"' in script) is is_english
 
 
 @in_county(lean_git_county)

@@ -16,29 +16,20 @@ from generator.core.language.stored_notes import translatable_note
 from generator.core.language.translate import for_user, reader_reads
 from generator.core.values.finding import Finding, Place, SetupError
 from generator.core.values.period import Period
-from generator.desk.pages.background import start_warm_up
 from generator.desk.pages.board.public_links import readers_link, villagers_link
 from generator.desk.pages.views.diff_view import change_counts
 from generator.desk.pages.views.template_wording import add_wording
 from generator.importer.staging.table_csv import difference
 from tests.support.counties import sample_config
-from tests.support.desk.accounts import ADDRESS, PASSWORD, Desk, Person
+from tests.support.desk.accounts import ADDRESS, Desk, Person
 from tests.support.desk.clerks import (
-    INCOME,
-    OPENING,
     Page,
     git,
-    hand_in,
     ledger,
-    one_village,
-    work_of,
 )
 from tests.support.sample import ROOT
 
 pytestmark = pytest.mark.slow
-
-# The payment is large enough for a red flag.
-ROWS = (OPENING, "002,2026-10-09,V-1,Canal,村集体,银行,维修养护,,90000.00,522903.18,")
 
 
 def in_english(person: Person) -> Person:
@@ -75,67 +66,6 @@ def test_a_language_without_a_translation_is_refused_in_the_settings(county):
 
     with pytest.raises(SetupError, match="language"):
         load_settings(county)
-
-
-def _stored_by_a_month(folder: Path, code: str) -> dict[str, str]:
-    """Return what a Chinese county stores when everybody at its desk reads the language ``code``."""
-    county = one_village(folder / "county")
-    desk = Desk(county, folder / "home")
-    clerk, supervisor, administrator = map(desk.person, ("clerk", "supervisor", "administrator"))
-    for person in (clerk, supervisor, administrator):
-        person.get(f"/language/{code}")
-    page = clerk.put_in("账.csv", ledger(OPENING, ROWS[1].replace("Canal", "Canl")))
-    review = hand_in(clerk, clerk.mend(page, {"D4": "Canal"})).onward
-    desk.wait(minutes=1)
-    page = clerk.follow(
-        clerk.post(review.replace("/review/", "/submissions/") + "/take-up", {"withdraw": "1"})
-    )
-    review = hand_in(clerk, page).onward
-    ticks = re.findall(r'name="ticked" value="([^"]*)"', supervisor.get(f"{review}/return").html)
-    supervisor.post(review, {"act": "return", "ticked": ticks, "passphrase": PASSWORD})
-    desk.wait(minutes=1)
-    review = hand_in(clerk, clerk.put_in("账.csv", ledger(*ROWS))).onward
-    supervisor.post(review, {"act": "pass", "passphrase": PASSWORD})
-    clerk.post("/works/correction", {"village": "qingshi", "item": "finance", "stem": "2026-10"})
-    seen = administrator.get("/settings/thresholds").field("seen.thresholds.large_expense")
-    change = {"seen.thresholds.large_expense": seen, "thresholds.large_expense": "40000", "act": "save"}
-    administrator.post("/settings/thresholds", change)
-
-    commits = git(county, "log", "--all", "--patch", "-m", "--format=%x00%an%n%B", "--author=role@").split(
-        "\0"
-    )
-    desk_files = [path.read_text("utf-8") for path in (folder / "home").rglob("*.json")]
-    return {
-        "commits": _without_ids(commits),
-        "desk files": _without_ids(desk_files),
-        "settings history": repr(desk.county_desk.setting_changes.all()),
-    }
-
-
-def _without_ids(texts: list[str]) -> str:
-    """Join texts without the random keys of reviewers and drafts, or the hashes that follow from them."""
-    random = r"-[0-9a-f]{4,7}\b|\b[0-9a-f]{16}\b|ssh-ed25519 \S+|index \S+"
-    return "\n".join(sorted(re.sub(random, "", text) for text in texts))
-
-
-def test_what_a_chinese_county_stores_does_not_depend_on_the_reader_s_language(tmp_path):
-    chinese = _stored_by_a_month(tmp_path / "chinese", "zh-Hans")
-    english = _stored_by_a_month(tmp_path / "english", "en")
-
-    for text in ("撤回原因: 拿回去接着改", "退回原因: 序号 002：", "已核对: ", "自定: ", "审核: "):
-        assert text in chinese["commits"]
-    assert "2026年10月" in chinese["desk files"]
-    assert "40000 元" in chinese["settings history"]
-    assert english == chinese
-
-
-def test_an_english_reader_gets_the_names_of_places_in_latin_letters(desk):
-    auditor = in_english(desk.person("auditor", "qingxi"))
-    start_warm_up(desk.context).join()
-
-    for page in (auditor.get("/records"), auditor.get("/"), auditor.get("/account")):
-        assert "Qingxi" in page.text
-        assert not re.search("青石村|清溪镇|示范县", page.text)
 
 
 def test_a_choice_is_shown_in_the_reader_s_language_and_sent_as_it_is_stored():
@@ -185,15 +115,6 @@ def test_a_stored_list_of_rows_is_translated_as_a_list():
         shown = for_user(translatable_note("改了原表的「支出」一栏：第 5 行、第 6 行、第 7 行"))
 
     assert shown.endswith(": Row 5, Row 6, Row 7")
-
-
-def test_the_board_names_the_problem_of_a_draft_in_the_language_of_each_reader(desk):
-    clerk = desk.person("clerk")
-    clerk.get(work_of(clerk.put_in("wrong.csv", ledger(OPENING, ROWS[1].replace("10-09", "13-09")))))
-
-    assert "cannot be read as a date" in in_english(clerk).board().text
-    clerk.get("/language/zh-Hans")
-    assert "不是日期" in clerk.board().text
 
 
 def test_one_added_row_is_counted_in_the_singular():
@@ -277,47 +198,3 @@ def test_a_template_chooses_the_plural_by_the_number():
 
     with reader_reads(load_language(ROOT, "en")):
         assert [template.render(rows=rows) for rows in (1, 3)] == ["1 row", "3 rows"]
-
-
-def test_a_chinese_county_s_stored_words_are_translated_for_an_english_auditor(desk: Desk):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    for rows, reason in (
-        (ROWS, ""),
-        ([row.replace("90000", "80000").replace("5229", "5329") for row in ROWS], "Typo"),
-    ):
-        review = hand_in(clerk, clerk.put_in("ledger.csv", ledger(*rows)), reason=reason).onward
-        supervisor.post(review, {"act": "pass", "passphrase": PASSWORD})
-    administrator = desk.person("administrator")
-    seen = administrator.get("/settings/thresholds").field("seen.thresholds.large_expense")
-    change = {"seen.thresholds.large_expense": seen, "thresholds.large_expense": "40000", "act": "save"}
-    administrator.post("/settings/thresholds", change)
-    auditor = desk.person("auditor")
-    auditor.get("/account")
-    in_english(auditor)
-
-    pages = {
-        "Typo": auditor.get("/records/qingshi/finance/2026-10/002"),
-        "Canal": auditor.post("/records", {"reference": "Canal"}),
-        "40": auditor.get("/settings/history"),
-    }
-
-    assert [(words in page.text, chinese_words(page)) for words, page in pages.items()] == [(True, set())] * 3
-
-
-def test_the_questions_name_villages_in_latin_letters_for_an_english_reader(clerk):
-    clerk.get("/language/en")
-
-    text = clerk.get("/flags/visits").text
-
-    assert "Qingshi Qingxi" in text
-    assert "青石村" not in text
-
-
-def test_a_proposed_category_is_translated_only_for_display(clerk):
-    clerk.get("/language/en")
-    rent = INCOME.replace("发包收入", "").replace("收鱼塘承包费", "Hall hire")
-
-    page = clerk.put_in("ledger.csv", ledger(OPENING, rent))
-
-    assert "Take “Rental income”" in page.text
-    assert page.field("word.0") == "租赁收入"

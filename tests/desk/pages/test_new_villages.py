@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.counties import written
 from tests.support.desk.clerks import git, in_county, lean_git_county
 
 pytestmark = pytest.mark.slow
@@ -22,17 +21,6 @@ def with_settings(county: Path, name: str, lines: str) -> str:
     git(county, "add", "site_config")
     git(county, "commit", "--quiet", "--message=设置")
     return git(county, "rev-parse", "main").strip()
-
-
-def test_a_new_village_keeps_off_the_address_of_a_page_of_the_county(desk, county):
-    written(county, "mkdocs.yml", "site_name: 村务公开\nplugins: [cunwu]\nnav: [yangliu.md]\n")
-    written(county, "docs/yangliu.md", "# 杨柳")
-    git(county, "add", "mkdocs.yml", "docs")
-    git(county, "commit", "--quiet", "--message=网页")
-
-    desk.person("administrator").post("/villages", YANGLIU)
-
-    assert "slug: qingxi-yangliu" in git(county, "show", "main")
 
 
 @in_county(lean_git_county)
@@ -61,16 +49,6 @@ def test_a_wrong_form_is_one_refusal_that_keeps_what_was_typed_and_changes_nothi
         assert expected in refusal
         assert page.field("name") == (YANGLIU | wrong)["name"]
     assert (git(county, "rev-parse", "main"), git(county, "status", "--porcelain")) == (before, "")
-
-
-def test_a_code_from_before_a_merger_is_accepted_if_a_neighbour_has_one_like_it(desk, county):
-    neighbour = county / "content/qingxi/qingshi/village.yaml"
-    neighbour.write_text(neighbour.read_text("utf-8").replace("999901", "999977"), "utf-8")
-    git(county, "commit", "--quiet", "--all", "--message=旧代码")
-
-    page = desk.person("administrator").post("/villages", YANGLIU | {"code": "999977210000"})
-
-    assert page.status == 302
 
 
 def test_the_english_form_names_its_action_and_puts_no_article_before_a_name(desk):

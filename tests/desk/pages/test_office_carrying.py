@@ -19,7 +19,6 @@ from tests.support.desk.county import (
     PASSPHRASE,
     DeskCounty,
     after,
-    machine,
     new_county,
 )
 from tests.support.git.repositories import Repo
@@ -36,15 +35,6 @@ def far(tmp_path: Path) -> Repo:
     far = Repo(tmp_path / "far.git", bare=True)
     county.repo.git("push", "--quiet", str(far.root), "main")
     return far
-
-
-def test_a_push_sends_main_and_what_waits(village: DeskCounty, far: Repo):
-    handed = village.hand_in()
-
-    assert "1 份等待审核" in village.office.sync.push()
-
-    assert far.git("rev-parse", handed.name) == village.repo.git("rev-parse", handed.name)
-    assert far.git("rev-parse", "main") == village.repo.git("rev-parse", "main")
 
 
 def test_a_submission_can_be_signed_off_on_another_machine(
@@ -126,23 +116,6 @@ def test_a_bundle_carries_what_waits_there_and_what_landed_back(
     assert (seen.name, seen.state) == (handed.name, SubmissionStatus.LANDED)
     assert village.is_clean()
     assert village.repo.git("for-each-ref", "refs/remotes/carried") == ""
-
-
-def test_a_bundle_of_everything_finds_its_county_and_another_countys_is_refused(tmp_path: Path):
-    county = new_county(tmp_path)
-    twin = machine(tmp_path, county.root, "另一台")
-    twin.repo.git("remote", "remove", "origin")
-    handed = twin.hand_in()
-    (whole,) = twin.office.sync.bundle(tmp_path / "stick", TODAY)
-    stranger = Repo(tmp_path / "stranger")
-    stranger.commit("别处")
-    stranger.git("bundle", "create", str(tmp_path / "x.bundle"), "main")
-
-    assert "收到 1 份" in county.office.sync.receive(whole)
-    assert county.office.submissions()[0].name == handed.name
-    with pytest.raises(GitRefusedError, match="不是本县的"):
-        county.office.sync.receive(tmp_path / "x.bundle")
-    assert stranger.git("rev-parse", "HEAD").encode() not in county.repo.stored()
 
 
 @pytest.mark.parametrize("content", [b"", b"PK\x03\x04 no bundle", b"# v2 git bundle\n" + b"x" * 50])

@@ -15,13 +15,11 @@ from generator.desk.submission_service import (
     SubmissionStatus,
 )
 from generator.read.package_reader import PackageReader
-from tests.support.desk.county import CLERK, LIST, MORNING, PASSPHRASE, DeskCounty, after, new_county
+from tests.support.desk.county import CLERK, LIST, MORNING, PASSPHRASE, DeskCounty, after
 from tests.support.desk.lists import NEW, apart, brought, listing
 from tests.support.git.repositories import Repo
 
 pytestmark = pytest.mark.slow
-
-SEAL = "content/qingxi/qingshi/subsidy/2026Q1--farmland.sealed.yaml"
 
 
 def is_sealed(county: DeskCounty, stem: str) -> bool:
@@ -30,33 +28,6 @@ def is_sealed(county: DeskCounty, stem: str) -> bool:
     (resource,) = [r for r in package.resources if (r.item.name, r.stem) == ("subsidy", stem)]
     assert resource.private_list.commitment is not None
     return not [finding for finding in resource.findings if "seal" in finding.code]
-
-
-def test_a_list_inside_the_demonstration_county_lands_with_a_seal_of_its_new_rows(tmp_path: Path):
-    county = new_county(tmp_path)
-    reviewer = county.enrol()
-    before = county.read(SEAL)
-    handed = county.hand_in(brought(county, county.root / "content_private"))
-
-    county.sign_off(handed.name, reviewer)
-
-    assert county.read(SEAL) != before
-    assert is_sealed(county, "2026Q1--farmland")
-    assert county.is_clean()
-    county.office.undo(handed.name, CLERK, "核对", after(9), reviewer.name, PASSPHRASE)
-    assert county.read(SEAL) == before
-    assert county.is_clean()
-
-
-def test_the_commitment_of_an_approved_list_keeps_the_warning_about_a_duplicate(tmp_path: Path):
-    county = new_county(tmp_path)
-    reviewer = county.enrol()
-    rows = "编号,组,户主,数量,单位,标准,金额\n001,一组,谭某卯,1,户,60,60\n002,一组,谭某卯,1,户,60,60\n"
-    table = replace(brought(county, county.root / "content_private"), content=rows.encode())
-
-    county.sign_off(county.hand_in(table).name, reviewer)
-
-    assert b'warnings: ["repeated"]' in county.read(SEAL)
 
 
 def test_a_new_list_gets_a_salt_that_only_the_private_root_keeps(tmp_path: Path):

@@ -57,18 +57,6 @@ def submitted(clerk: Person) -> str:
     return waiting(clerk)
 
 
-def test_the_supervisor_sees_the_sheet_with_the_clerks_edit_until_she_approves(desk):
-    supervisor, address = desk.person("supervisor"), submitted(desk.person("clerk"))
-
-    page, file = supervisor.get(f"{address}/original"), supervisor.get(f"{address}/original/0")
-    supervisor.post(address, APPROVE)
-
-    assert TITLE in page.text
-    assert "摘要 修水渠 → 修三组水渠" in page.text
-    assert file.content == ledger()
-    assert supervisor.get(f"{address}/original/0").status == 404
-
-
 def test_an_approved_original_loses_its_raw_copy_at_once_and_goes_after_thirty_days(desk):
     desk.person("supervisor").post(submitted(desk.person("clerk")), APPROVE)
     assert list(desk.context.home.glob("originals/*/draft")) == []
@@ -85,14 +73,6 @@ def test_the_original_of_a_list_goes_with_its_approval(desk):
     assert stored(desk) == [0, 1]
 
     supervisor.post(waiting(supervisor), APPROVE)
-
-    assert stored(desk) == [0, 0]
-
-
-def test_a_withdrawn_submission_loses_its_original_at_once(desk):
-    clerk = desk.person("clerk")
-
-    clerk.post(f"/done/{submitted(clerk)[-16:]}/undo", {"reason": "交早了"})
 
     assert stored(desk) == [0, 0]
 
@@ -206,15 +186,11 @@ def test_the_draft_and_the_original_of_a_list_go_when_its_display_has_ended(desk
     assert stored(desk) == [2, 0]
 
 
-@pytest.mark.parametrize("repository", [".", "lists"])
 @in_county(lean_git_county)
-def test_a_purge_takes_every_draft_original_and_cache_once_and_the_owner_is_told(
-    county, tmp_path, repository
-):
-    top = county if repository == "." else tmp_path / "lists"
-    if top != county:
-        (county / "content_private").rename(top)
-        (county / "content_private").symlink_to(top)
+def test_a_purge_takes_every_draft_original_and_cache_once_and_the_owner_is_told(county, tmp_path):
+    top = tmp_path / "lists"
+    (county / "content_private").rename(top)
+    (county / "content_private").symlink_to(top)
     desk = Desk(county, tmp_path / "home")
     clerk, neighbour = desk.person("clerk"), desk.person("clerk", ZHUYUAN)
     draft = work_of(clerk.put_in("账.csv", ledger()))

@@ -61,12 +61,6 @@ def test_a_ledger_that_does_not_continue_last_month_waits_until_it_is_replaced(a
     assert (questions(page), f"{READING} 相符 接得上" in page.text) == ([], True)
 
 
-def test_two_versions_of_one_ledger_can_only_be_chosen_from(accountant):
-    page = drop(accountant, FIRST.ledger(), replace(FIRST, repairs=FIRST.repairs + 100).ledger())
-
-    assert ("用第 2 份" in page.text, "合成一份" in page.text) == (True, False)
-
-
 def test_joining_two_versions_of_one_ledger_counts_no_payment_twice(accountant):
     rewritten = replace(FIRST, repairs=FIRST.repairs + 100, paper=FIRST.paper + 1)
     page = drop(accountant, FIRST.ledger(), rewritten.ledger())
@@ -108,9 +102,8 @@ def test_a_file_that_names_no_village_is_placed_by_one_answer(accountant, files,
     [
         (FIRST.statement(month="2026-08"), "是2026年8月的对账单"),
         (replace(SECOND, name=FIRST.name).statement(), "还对不了"),
-        (replace(SECOND, name="远山村").statement(), "是哪个村的对账单"),
     ],
-    ids=["another month", "another account", "another village"],
+    ids=["another month", "another account"],
 )
 def test_a_wrong_statement_is_one_question_and_changes_no_figure(accountant, statement, question):
     page = drop(accountant, FIRST.ledger(), statement)

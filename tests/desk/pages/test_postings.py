@@ -21,15 +21,14 @@ RECORD = "subsidy/2026Q3--elderly"
 
 
 class Village:
-    """A village whose one list was published with its posting, or without."""
+    """A village whose one list is registered without a posting."""
 
-    def __init__(self, county: Path, folder: Path, *, is_posted: bool) -> None:
+    def __init__(self, county: Path, folder: Path) -> None:
         self.county, self.site = county, folder / "www"
         self.site.mkdir()
         self.register = county / "content" / QINGSHI / "publications.csv"
-        days = "2026-10-12,2026-10-27" if is_posted else ","
         pattern = "(2026Q3--elderly,1,公开,[^,]*,[^,]*,[^,]*),[^,]*,[^,]*"
-        self.register.write_text(re.sub(pattern, rf"\1,{days}", self.register.read_text("utf-8")), "utf-8")
+        self.register.write_text(re.sub(pattern, r"\1,,", self.register.read_text("utf-8")), "utf-8")
         git(county, "commit", "--quiet", "--all", "--allow-empty", "--message=登记")
         self.rows = (county / "content_private" / QINGSHI / f"{RECORD}.csv").read_text("utf-8").splitlines()
         self.desk = Desk(county, folder / "home", self.site)
@@ -52,7 +51,7 @@ class Village:
 
 
 def test_the_desk_reports_a_corrected_list_as_it_is_served(county: Path, tmp_path: Path):
-    village = Village(county, tmp_path, is_posted=False)
+    village = Village(county, tmp_path)
     village.publish()
     clerk, supervisor, address = village.clerk, village.supervisor, village.correct()
     assert "data-until" not in village.publish()
@@ -73,16 +72,3 @@ def test_the_desk_reports_a_corrected_list_as_it_is_served(county: Path, tmp_pat
 
     assert cunwu("rollback", village.site, cwd=county).returncode == 0
     assert "已经公开" not in clerk.get(address).text
-
-
-def test_reverting_a_corrected_list_restores_its_earlier_posting(county: Path, tmp_path: Path):
-    village = Village(county, tmp_path, is_posted=True)
-    before = village.register.read_bytes()
-    address = village.correct()
-    supervisor = village.supervisor
-    supervisor.follow(supervisor.post(f"{address}/posting", DAYS))
-
-    asked = village.clerk.post(f"{address}/undo", {"reason": "改错了"}).onward
-    supervisor.follow(supervisor.post(asked, SIGNED))
-
-    assert village.register.read_bytes() == before

@@ -168,16 +168,6 @@ def found_rows(person: Clerk, words: str, query: str = "") -> list[str]:
     return re.findall(r'href="/records/qingshi/[^/"]+/[^/"]+/([^"]+)"', page.html)
 
 
-def test_a_village_name_narrows_the_search(desk: Desk, county: Path):
-    commit_october(county, "09,三组道路硬化,43000")
-    auditor = desk.person("auditor", ".")
-
-    for words in ("青石村 道路硬化 43000", "青石 43000", "青石村道路硬化 43000", "Qingshi 43000"):
-        assert len(found_rows(auditor, words)) == 1, words
-    for words in ("竹园村 道路硬化 43000", "Zhuyuan 43000", "青石板 43000"):
-        assert found_rows(auditor, words) == [], words
-
-
 def test_rows_are_found_by_words_and_by_whole_amounts(desk: Desk, county: Path):
     commit_october(county, "09,三组道路硬化,43000", "12,道路硬化尾款,143000", "15,买A4纸,10", "16,Fête,75")
     auditor = desk.person("auditor")

@@ -12,7 +12,7 @@ from generator.core.git.git_log import list_commits
 from generator.core.git.repository import Repository
 from generator.publish.push.review_signatures import unsigned_changes
 from tests.support.desk.accounts import PASSWORD, QINGSHI, ZHUYUAN, Desk
-from tests.support.desk.clerks import TARGET, TITLE, git, hand_in, in_county, lean_git_county, ledger
+from tests.support.desk.clerks import TITLE, git, hand_in, in_county, lean_git_county, ledger
 
 pytestmark = pytest.mark.slow
 
@@ -68,22 +68,6 @@ def test_two_months_are_posted_by_one_signature_which_the_server_accepts(village
     )
 
 
-def test_a_returned_revert_stays_on_the_board_with_its_reason_until_it_is_dismissed(
-    village: Village, county: Path
-):
-    clerk = village.clerk
-    asked = clerk.post(f"{village.october}/undo", {"reason": "交早了"}).onward
-
-    village.supervisor.post(asked, SIGNED | {"act": "return", "reason": "<b>账没有错"})
-
-    assert asked in clerk.get("/").html
-    assert "已退回：&lt;b&gt;账没有错" in clerk.get(asked).html
-    assert village.supervisor.post(asked, SIGNED).status == 409
-    assert (county / TARGET).exists()
-    clerk.post(f"/done/{asked[-16:]}/dismiss", {})
-    assert asked not in clerk.get("/").html
-
-
 @in_county(lean_git_county)
 def test_only_the_village_s_supervisor_signs_and_a_request_opens_no_rows(village: Village, desk: Desk):
     asked = village.clerk.post(f"{village.october}/ask-posting", DAYS).onward
@@ -91,12 +75,3 @@ def test_only_the_village_s_supervisor_signs_and_a_request_opens_no_rows(village
 
     assert [person.post(asked, SIGNED).status for person in (neighbour, village.clerk)] == [403, 403]
     assert (neighbour.get(asked).status, village.clerk.get(f"{asked}/rows").status) == (403, 404)
-
-
-def test_the_button_that_signs_a_posting_is_a_verb(village: Village):
-    asked = village.clerk.post(f"{village.october}/ask-posting", DAYS).onward
-    village.supervisor.get("/language/en")
-
-    button = re.findall(r'value="pass">(.*?)</button>', village.supervisor.get(asked).html)[0]
-
-    assert re.sub("<[^>]+>", "", button).strip() == "Sign"

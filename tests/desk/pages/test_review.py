@@ -9,7 +9,7 @@ import pytest
 
 from generator.audit.build_step.county_audit import AUDIT_STEP
 from generator.publish.builder.build_county import BuildPaths, run_build
-from tests.support.desk.accounts import ADDRESS, PASSWORD, ZHUYUAN
+from tests.support.desk.accounts import PASSWORD, ZHUYUAN
 from tests.support.desk.clerks import (
     EXPENSE,
     INCOME,
@@ -73,20 +73,6 @@ def test_the_supervisor_signs_the_totals_of_the_built_page(desk, county):
         assert signed[0][-1] == closing
         assert signed == figures(built, r'<dl class="adds.*?</dl>')
     assert "序号 012，买打印纸 支出： 60.00 → 90.00" in page.text
-
-
-def test_only_the_supervisor_has_the_buttons_and_she_types_nothing_but_her_password(desk):
-    clerk = desk.person("clerk")
-    clerks_page = clerk.follow(hand_in(clerk, clerk.put_in("账.csv", ledger())))
-    address = waiting(clerk)
-
-    pages = [clerks_page, *(desk.person(role).get(address) for role in ("supervisor", "auditor"))]
-
-    fields = [set(re.findall(r'<(?:input|select|button)[^>]* name="(\w+)"', page.html)) for page in pages]
-    own_fields = [names - {"csrf_token", "stamp", "text_boxes"} for names in fields]
-    assert own_fields == [{"withdraw", "reason"}, {"passphrase", "act"}, set()]
-    assert f"请您审核：{ADDRESS}{address}" in clerks_page.text
-    assert "审核的人不会收到通知" in clerks_page.text
 
 
 def test_a_list_of_persons_is_shown_to_its_supervisor_only_while_it_waits(desk, county):

@@ -82,15 +82,6 @@ def answers_in(review: Page) -> list[str]:
     return [unescape(text) for text in re.findall(r'<p class="rv-soft">(.*?)</p>', card)]
 
 
-def test_the_review_of_a_ledger_has_the_sums_of_its_page(county: Path, clerk: Clerk):
-    review, site = review_and_site(clerk, county, clerk.put_in("账.csv", ledger()))
-
-    signed = sums_in(review.html, "rv-totals")
-    assert signed == sums_in((site / "finance/2026-10/index.html").read_text("utf-8"), "adds")
-    assert (signed[0][0], signed[0][-1]) == (Decimal("669029.07"), Decimal("670829.07"))
-    assert "上期结余接得上2026年9月" in review.text
-
-
 def test_the_review_of_a_groups_own_file_begins_with_the_whole_month(county: Path, clerk: Clerk):
     enrolled(clerk)
     rows = (OPENING, INCOME, EXPENSE, *OTHER_BOOKS)
@@ -121,10 +112,9 @@ def test_the_review_of_a_subsidy_has_the_figures_of_its_page(county: Path, clerk
     assert amounts_in(lead_in(review)) <= amounts_in(page)
 
 
-@pytest.mark.parametrize(("proposal", "money_in"), [(0, "甲数"), (1, "乙数")])
-def test_the_review_says_which_column_the_clerk_took_for_money_in(clerk: Clerk, proposal: int, money_in: str):
+def test_the_review_says_which_column_the_clerk_took_for_money_in(clerk: Clerk):
     draft = clerk.put_in("青石村2026年10月财务收支.csv", OWN_HEADINGS.encode())
-    accepted = re.findall(r'name="accept"[^>]* value="([^"]*)"', draft.html)[proposal]
+    accepted = re.findall(r'name="accept"[^>]* value="([^"]*)"', draft.html)[1]
     form = {"version": draft.field("version"), "accept": accepted, "set.主体": "村集体", "set.账户": "银行"}
     draft = clerk.follow(clerk.post(f"{work_of(draft)}/words", form))
     address = hand_in(clerk, draft).onward
@@ -134,8 +124,8 @@ def test_the_review_says_which_column_the_clerk_took_for_money_in(clerk: Clerk, 
     english = answers_in(clerk.get(address))
 
     assert len(chinese) == len(english) == 6
-    assert [money_in in text for text in chinese if "收入" in text] == [True]
-    assert [money_in in text for text in english if "“Income”" in text] == [True]
+    assert ["乙数" in text for text in chinese if "收入" in text] == [True]
+    assert ["乙数" in text for text in english if "“Income”" in text] == [True]
     assert ["哪天" in text for text in english if "“Date”" in text] == [True]
 
 

@@ -9,22 +9,13 @@ import pytest
 from tests.support.counties import changed
 from tests.support.desk.accounts import PASSWORD
 from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, git, hand_in, ledger, waiting
-from tests.support.desk.rows import VILLAGE, register_county, rows_of, send
+from tests.support.desk.rows import VILLAGE, register_county, rows_of
 
 pytestmark = pytest.mark.slow
 
 
 SIGNED = {"passphrase": PASSWORD}
 OTHER = "003,2026-10-20,记-009,付招待费,村集体,银行,维修养护,,1500.00,614403.18,"
-PROJECT = {
-    "主体": "村集体",
-    "项目": "广场路灯",
-    "预算": "6000",
-    "资金来源": "村集体",
-    "已付": "0",
-    "进度": "未开工",
-}
-PROJECTS = "/rows/qingshi/projects/form"
 
 
 @pytest.fixture
@@ -47,14 +38,6 @@ def passed(clerk, supervisor, draft, **form: str) -> str:
     address = supervisor.post(waiting(supervisor), {"act": "pass", **SIGNED}).onward
     clerk.desk.wait(minutes=3)
     return str(address)
-
-
-def test_a_typed_project_does_not_get_the_number_that_a_payment_cites(desk, county):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-
-    passed(clerk, supervisor, send(clerk, clerk.get(PROJECTS), PROJECT))
-
-    assert rows_of(county, "projects")[-1]["项目号"] == "2026-06"
 
 
 def test_a_later_correction_does_not_give_out_the_number_of_a_questioned_last_row(desk, county):

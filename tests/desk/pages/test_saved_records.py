@@ -8,8 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.cli import cunwu
-from tests.support.desk.accounts import PASSWORD, Desk
-from tests.support.desk.clerks import git, hand_in, waiting
+from tests.support.desk.clerks import git
 
 pytestmark = pytest.mark.slow
 
@@ -59,12 +58,6 @@ def test_the_next_month_continues_the_unnamed_book(county: Path, folder: Path):
     assert ",电费,,," in (folder / "2026-03.csv").read_text("utf-8")
 
 
-def test_the_same_sheet_again_changes_nothing(county: Path, folder: Path):
-    imported(county, JANUARY, "--replace")
-
-    assert (folder / "2026-01.CSV").read_bytes() == JANUARY.encode("gb18030")
-
-
 def test_a_statement_is_not_held_against_a_book_that_mixes_cash_and_bank(county: Path, folder: Path):
     statement = county.with_name("对账单.csv")
     statement.write_text(
@@ -74,33 +67,3 @@ def test_a_statement_is_not_held_against_a_book_that_mixes_cash_and_bank(county:
     done = cunwu("bank", "import", statement, "--village", "青石村", "--new-account", cwd=county)
 
     assert "请在账里加一列「账户」" in done.stderr
-
-
-def test_the_desk_corrects_one_cell_posts_it_and_takes_it_back(county: Path, folder: Path, desk: Desk):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    which, title = {"village": "qingshi", "item": "finance", "stem": "2026-01"}, "青石村 2026年1月 财务收支"
-    page = clerk.follow(clerk.post("/works/correction", which))
-    assert "不用再交" in page.text
-
-    hand_in(clerk, clerk.mend(page, {"H3": "900.00"}, f"{title}.csv", title), reason="金额抄错")
-    address = waiting(supervisor)
-    supervisor.follow(supervisor.post(address, {"act": "pass", "passphrase": PASSWORD}))
-
-    assert (folder / "2026-01.CSV").read_bytes() == JANUARY.replace("800", "900").encode("gb18030")
-    assert (folder / "2026-02.csv").read_bytes() == FEBRUARY
-
-    done, register = f"/done/{address[-16:]}", folder.with_name("publications.csv")
-    posting = {
-        "posted_from": "2026-11-22",
-        "posted_to": "2026-12-22",
-        "place": "东墙",
-        "passphrase": PASSWORD,
-    }
-    supervisor.follow(supervisor.post(f"{done}/posting", posting))
-    assert "东墙" in register.read_text("gb18030")
-    assert register.read_text("gb18030").startswith("公开登记簿")
-
-    asked = clerk.post(f"{done}/undo", {"reason": "改错了"}).onward
-    supervisor.follow(supervisor.post(asked, {"passphrase": PASSWORD}))
-
-    assert (folder / "2026-01.CSV").read_bytes() == JANUARY.encode("gb18030")

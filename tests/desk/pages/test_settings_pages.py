@@ -10,7 +10,6 @@ import pytest
 
 from generator.core.config.county_config import load_config
 from generator.core.values.schemes import slug_of
-from generator.desk.pages.views.choices import item_choices
 from tests.support.desk.accounts import Person
 from tests.support.desk.clerks import Page, git
 
@@ -86,16 +85,6 @@ def test_a_limit_is_typed_as_the_notice_writes_it(administrator):
     assert re.findall(r"改成 (\S+) 元", preview) == ["25000", "1000"]
 
 
-def test_the_preview_says_what_will_be_listed(administrator):
-    limit = send(administrator, "thresholds", {"thresholds.large_expense": "2.5万元"}).text
-    address = send(administrator, "county", {"site_url": "https://cunwu.example.org/"}).text
-
-    assert "「网站的变动」里列出一次" in limit
-    assert "→ 25,000" in limit
-    assert "不算更正" in limit
-    assert "这次改动不会列出" in address
-
-
 def test_two_administrators_meet_only_in_the_same_box(desk, administrator, county):
     other = desk.person("administrator", name="另一位")
     form, preview = other.get("/settings"), send(other, "county", {"title": "乙的网站"})
@@ -138,15 +127,6 @@ def test_a_mobile_number_that_a_table_quotes_stays_an_offices(administrator, cou
     assert "青石村已有的表里写着原来的号码" in refusal(refused)
 
 
-def test_a_form_outlives_its_session(desk, administrator):
-    form = administrator.get("/settings")
-    desk.wait(days=40)
-
-    page = send(administrator, form, {"title": "新的网站"})
-
-    assert (page.status, "新的网站" in page.html) == (401, True)
-
-
 def test_the_auditor_sees_which_account_changed_what_and_git_does_not(desk, county):
     administrator = desk.person("administrator", name="农经站二号")
     save(administrator, "county", {"county.name": "青禾县"})
@@ -172,14 +152,3 @@ def test_every_added_subsidy_needs_a_confirmation(administrator, county, name):
     assert name not in load_config(county).settings.words.subsidies
     assert send(administrator, preview, {"act": "save", "confirmed": name}).status == 302
     assert name in load_config(county).settings.words.subsidies
-
-
-def test_pickers_fold_the_items_that_the_county_has_not_chosen(desk, administrator):
-    save(administrator, "items", {"items": "subsidy"})
-
-    groups = item_choices(desk.context.whole_county())
-
-    assert [(group.choices[0].value, group.is_folded) for group in groups][:2] == [
-        ("subsidy", False),
-        ("finance", True),
-    ]

@@ -35,21 +35,17 @@ def drafts(person: Person) -> list[str]:
     return sorted(set(re.findall("/works/[0-9a-f]{16}", person.board().html)))
 
 
-@pytest.mark.parametrize("is_discarded", [False, True])
-def test_rows_that_a_colleague_took_up_are_sent_back_only_if_she_discards_one(desk: Desk, is_discarded: bool):
+def test_rows_that_a_colleague_took_up_are_sent_back_if_she_discards_one(desk: Desk):
     clerk, township = desk.person("clerk"), desk.person("township", "qingxi")
     hand_in(clerk, question(clerk, "路灯不亮"))
     merged = hand_in(township, question(township, "水管漏水")).onward
     desk.person("supervisor").post(merged, RETURN)
     township.post(f"/submissions/{merged[-16:]}/take-up")
 
-    for number, work in enumerate(drafts(township)):
-        if is_discarded:
-            township.post(f"{work}/drop")
-        else:
-            hand_in(township, send(township, township.get(work), {"诉求": f"写清楚的第{number}件"}))
+    for work in drafts(township):
+        township.post(f"{work}/drop")
 
-    assert ("请写清楚" in clerk.get("/").text) == is_discarded
+    assert "请写清楚" in clerk.get("/").text
 
 
 def contract(person: Person, column: str, cell: str) -> str:

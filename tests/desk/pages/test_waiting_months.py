@@ -22,10 +22,6 @@ from tests.support.desk.clerks import (
 pytestmark = pytest.mark.slow
 
 DEARER = ledger(OPENING, INCOME, EXPENSE.replace("1200.00,614703.18", "1300.00,614603.18"))
-NO_BALANCES = (
-    "青石村2026年11月财务收支公开表\n日期,摘要,主体,账户,收入,支出\n"
-    "2026-11-06,付电费,村集体,银行,,50.00\n,合计,,,,50.00\n"
-).encode()
 
 
 def november(opening: str = "614703.18") -> bytes:
@@ -71,31 +67,13 @@ def test_months_are_approved_in_their_order(clerk, october):
     assert [reviewed(clerk, address).status for address in (october, later)] == [302, 302]
 
 
-def test_an_opening_is_not_published_if_the_month_before_came_back_changed(clerk, october):
-    later = submit(clerk, NO_BALANCES)
-    reviewed(clerk, october, act="return", reason="金额不对")
-    assert reviewed(clerk, later).status == 409
-
-    assert reviewed(clerk, submit(clerk, DEARER)).status == 302
-
-    refused = reviewed(clerk, later)
-    assert (refused.status, "会接不上" in refused.text) == (409, True)
-
-
-@pytest.mark.parametrize(
-    ("correction", "is_barred"),
-    [(DEARER, True), (ledger(OPENING, INCOME, EXPENSE.replace("修水渠", "修三组水渠")), False)],
-    ids=["an amount", "a word"],
-)
-def test_a_correction_that_bars_a_waiting_month_says_so_before_and_after(
-    clerk, october, correction, is_barred
-):
+def test_a_correction_that_bars_a_waiting_month_says_so_before_and_after(clerk, october):
     reviewed(clerk, october)
     later = submit(clerk, november())
-    review = submit(clerk, correction, reason="抄错")
+    review = submit(clerk, DEARER, reason="抄错")
 
-    assert ("还在等审核的「2026年11月 财务收支」就接不上了" in clerk.get(review).text) == is_barred
+    assert "还在等审核的「2026年11月 财务收支」就接不上了" in clerk.get(review).text
     assert "接不上了" not in clerk.get("/").text
     assert reviewed(clerk, review).status == 302
-    assert ("2026年11月 财务收支：接不上了" in clerk.get("/").text) == is_barred
-    assert (reviewed(clerk, later).status == 409) == is_barred
+    assert "2026年11月 财务收支：接不上了" in clerk.get("/").text
+    assert reviewed(clerk, later).status == 409

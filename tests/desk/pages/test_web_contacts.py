@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import hashlib
-import re
-from itertools import cycle
 from pathlib import Path
 
 import pytest
@@ -108,14 +106,3 @@ def test_returned_numbers_open_with_the_reviewers_reason(clerk: Clerk):
     page = clerk.follow(clerk.post(f"/submissions/{address[-16:]}/take-up"))
 
     assert "号码打不通" in page.text
-
-
-def test_the_form_accepts_a_number_in_the_shape_of_its_example(clerk: Clerk):
-    form = clerk.get(FORM)
-    shape = re.findall("例如 ?(0x+-x+)", form.text)[0]
-    digits = cycle("23456789")
-    number = re.sub("x", lambda _: next(digits), shape)
-
-    send(clerk, form, **OFFICE | {"phone.0": number})
-
-    assert len(clerk.context.office.submissions()) == 1

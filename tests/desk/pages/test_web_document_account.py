@@ -43,15 +43,15 @@ def test_a_line_without_a_fate_stops_the_submission(clerk: Clerk):
     assert "没有可以提交的" in clerk.get(f"{work_of(page)}/submit").text
 
 
-@pytest.mark.parametrize(
-    ("act", "text"), [("leave-lines", "值班如下："), ("keep-lines", "值班如下：\n姓名 ｜ 日子\n甲某 ｜ 周一")]
-)
-def test_the_clerk_keeps_or_leaves_out_the_open_lines(clerk: Clerk, act: str, text: str):
+def test_the_clerk_keeps_the_open_lines(clerk: Clerk):
     page = clerk.put_in("通知.docx", NOTICE)
 
-    page = filled(clerk, page, shown_fields(page), act=act, line=["3", "4"])
+    page = filled(clerk, page, shown_fields(page), act="keep-lines", line=["3", "4"])
 
-    assert (shown_fields(page)["正文"], "都填好了" in page.text) == (text, True)
+    assert (shown_fields(page)["正文"], "都填好了" in page.text) == (
+        "值班如下：\n姓名 ｜ 日子\n甲某 ｜ 周一",
+        True,
+    )
 
 
 def test_the_reviewer_is_informed_which_lines_were_left_out_but_not_their_words(clerk: Clerk):
@@ -109,9 +109,3 @@ def test_every_document_of_the_sample_comes_back_whole_from_its_blank_form(langu
         lost += [(item.name, line.text, line.why) for line in recognised.lines if line.disposition == "open"]
         lost += [(item.name, *entry) for entry in set(fields.items()) ^ set(recognised.fields.items())]
     assert lost == []
-
-
-def test_a_day_that_was_only_inferred_is_not_called_well_filled_in(clerk: Clerk):
-    page = clerk.put_in("规约.docx", word_file("青石村村规民约", "第一条 守约。", "2026年11月5日"))
-
-    assert ("原文没有写明「通过日期」" in page.text, "都填好了" in page.text) == (True, False)

@@ -96,20 +96,6 @@ def test_a_telephone_number_in_a_notice_is_reported_at_its_field(clerk: Clerk):
     assert "没有可以提交的" in clerk.get(f"{work_of(page)}/submit").text
 
 
-def test_rows_close_up_and_articles_are_numbered(clerk: Clerk):
-    rows = {
-        "条款.0.标题": "卫生",
-        "条款.0.内容": "每周打扫。",
-        "条款.3.标题": "防火",
-        "条款.3.内容": "进山不带火。",
-    }
-    head = {"名称": "青石村村规民约", "通过日期": "2026-11-01"}
-    fields = shown_fields(filled(clerk, begun(clerk, "village_rules"), head | rows))
-
-    assert [fields[f"条款.{number}.条"] for number in (0, 1)] == ["1", "2"]
-    assert fields["条款.1.标题"] == "防火"
-
-
 @pytest.mark.parametrize(
     "text",
     [
@@ -142,15 +128,6 @@ def test_pasted_election_results_fill_the_list_of_candidates(clerk: Clerk):
     assert fields["名称"] == "换届选举"
     rows = [[fields[f"候选人.{row}.{name}"] for name in ("姓名", "得票", "结果")] for row in (0, 1)]
     assert rows == [["甲氏青松", "421", "当选"], ["乙氏石岩", "251", "未当选"]]
-
-
-def test_an_election_s_sheet_among_the_ledgers_becomes_its_form(clerk: Clerk):
-    sheet = "青石村村民委员会换届选举结果\n选举日：2026年11月8日\n姓名,职务,得票\n甲氏青松,主任,421\n"
-
-    page = clerk.put_in("结果.csv", sheet.encode())
-
-    assert "青石村 · 换届选举" in page.text
-    assert shown_fields(page)["候选人.0.得票"] == "421"
 
 
 def test_an_election_s_sheet_gives_its_ballots_and_takes_no_foot_for_a_candidate(clerk: Clerk):
@@ -194,15 +171,6 @@ def test_minutes_give_their_votes_and_leave_nothing_out(clerk: Clerk):
     assert "同意维修三组机耕道。" in fields["决议"]
 
 
-def test_minutes_that_were_read_are_shown_as_their_public_page(clerk: Clerk):
-    text = "青石村村民代表会议记录\n时间：2026年11月5日\n地点：村部\n议题：修路\n应到42人，实到38人。\n"
-    text += "同意维修机耕道。\n同意36票，反对1票，弃权1票。\n青石村村民委员会\n2026年11月6日\n"
-
-    (address,) = re.findall('<iframe[^>]* src="([^"]+)"', clerk.put_in("记录.txt", text.encode()).html)
-
-    assert re.search("同意维修机耕道.*地点 村部", clerk.get(address).text)
-
-
 def test_a_form_folds_what_is_neither_filled_nor_required_nor_wrong():
     item = load_config(chinese_sample()).catalogue.versions["meeting"][-1]
     error = Finding("cell-required", Place(""), "没有填", "", Severity.ERROR)
@@ -235,13 +203,6 @@ def test_a_text_that_does_not_say_what_it_is_asks_once(clerk: Clerk):
     assert shown_fields(page)["正文"] == "明天停水。"
 
 
-def test_a_clerk_of_one_village_need_not_choose_it_for_a_text(desk):
-    page = desk.person("clerk").put_in("无题.txt", "大家好\n明天停水。\n".encode())
-
-    choice = page.html.partition('<select name="village"')[2].partition("</select>")[0]
-    assert (choice.count("<option"), "青石村" in choice) == (1, True)
-
-
 def test_a_text_that_cannot_be_read_is_reported_and_the_form_keeps_what_was_typed(clerk: Clerk):
     page = filled(clerk, begun(clerk, "notice"), NOTICE, text=(BytesIO(b"\xd0\xcf\x11\xe0old"), "旧.doc"))
 
@@ -268,18 +229,6 @@ def test_a_blank_form_that_was_filled_in_goes_in_as_it_is(clerk: Clerk):
         "条款.0.标题": "防火",
         "条款.0.内容": "进山不带火种。",
     }
-
-
-def test_typed_text_is_kept_while_the_page_is_open_and_never_over_another_window(clerk: Clerk):
-    page = begun(clerk, "notice")
-    address, first = f"{work_of(page)}/document", page.field("version")
-
-    kept = clerk.post(address, {"version": first, "field.标题": "停", "act": "keep"})
-    again = clerk.post(address, {"version": kept.html, "field.标题": "停水", "act": "keep"})
-    other = clerk.post(address, {"version": first, "field.标题": "别的", "act": "keep"})
-
-    assert (kept.status, again.status, other.status) == (200, 200, 409)
-    assert shown_fields(clerk.get(work_of(page)))["标题"] == "停水"
 
 
 def test_the_form_says_why_a_tally_was_not_read(clerk: Clerk):

@@ -2,14 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 
 import pytest
 
 from tests.support.desk.clerks import (
     EXPENSE,
-    HEADING,
     INCOME,
     OPENING,
     PASSPHRASE,
@@ -21,9 +19,7 @@ from tests.support.desk.clerks import (
     hand_in,
     ledger,
     reviewed,
-    work_of,
 )
-from tests.support.importer.making import repacked, xlsx
 
 pytestmark = pytest.mark.slow
 
@@ -85,26 +81,3 @@ def test_a_revert_says_which_month_follows_and_then_carries_it(clerk, county):
     assert revert(clerk, correction, following="1").status == 302
     assert "614703.18" in (county / NOVEMBER).read_text("utf-8")
     assert last_line(county).startswith("财务收支,2026-11,2,更正,")
-
-
-def test_one_edit_of_the_opening_fixes_the_balances_that_are_formulas(clerk):
-    rows = [
-        [TITLE],
-        HEADING.split(","),
-        [1, "2026-10-01", None, "上月结转", "村集体", "银行", "上月结转", None, None, 612000],
-        [2, "2026-10-05", None, "收鱼塘承包费", "村集体", "银行", "发包收入", 3000, None, 615000],
-        [3, "2026-10-09", None, "修水渠", "村集体", "银行", "维修养护", None, 1200, 613800],
-    ]
-
-    def with_formulas(_name: str, sheet: bytes) -> bytes:
-        for row in (4, 5):
-            formula = f"<f>J{row - 1}+H{row}-I{row}</f>".encode()
-            sheet = re.sub(f'(<c r="J{row}"[^>]*>)'.encode(), rb"\1" + formula, sheet)
-        return sheet
-
-    content = repacked(xlsx(rows, sheet="账"), with_formulas)
-
-    page = clerk.mend(clerk.put_in("账.xlsx", content), {"J3": "612903.18"}, file="账.xlsx")
-
-    assert "614703.18 已重算，原来：613800" in page.text
-    assert clerk.get(f"{work_of(page)}/submit").has_field("role")

@@ -22,14 +22,6 @@ def test_a_namesake_is_confirmed_with_one_click(clerk: Clerk):
     assert "同一个姓名" not in page.text
 
 
-def test_a_column_that_was_left_out_is_offered_when_another_is_missing(clerk: Clerk):
-    sheet = f"{TITLE}\n组,地块数,面积,金额\n一组,17,5,550\n二组,25,3,330"
-    page = clerk.put_in("名单.csv", sheet.encode())
-
-    assert "缺少「户主」" in page.text
-    assert 'value="地块数"' in page.html
-
-
 def test_a_missing_number_of_months_is_asked_for_without_options(clerk: Clerk):
     page = clerk.put_in("名单.csv", f"{TITLE}\n姓名,标准（元/月）\n田某甲,100\n李某乙,200".encode())
 

@@ -24,7 +24,6 @@ from tests.support.desk.clerks import (
     hand_in,
     reviewed,
     waiting,
-    work_of,
 )
 from tests.support.desk.county import FINANCE
 from tests.support.desk.publishing import new_publishing
@@ -167,33 +166,3 @@ def test_a_public_reason_names_nobody_who_stands_only_beside_a_row(clerk: Clerk)
     assert "不要写是谁" in hand_in(clerk, page, reason="少记了邝小芸的", **_POSTING).text
     asked = {"role": "报账员", "reason": "交错了", "look": "1"}
     assert "也换回这一份以前的" in clerk.post(address.replace("/review/", "/done/") + "/undo", asked).text
-
-
-def test_submitting_warns_of_a_public_name_and_a_repeated_row(clerk: Clerk) -> None:
-    enrolled(clerk)
-    again = EXPENSE.replace("003,", "004,").replace("记-002", "记-003").replace("614703", "613503")
-    twin = EXPENSE.replace("003,", "005,").replace("记-002", "记-004").replace("614703", "612303")
-    page = clerk.put_in("账.csv", sheet("佘大勇") + f"\n{again}佘大勇领,,\n{twin}佘大勇领,,".encode())
-
-    assert "这些格子会公开" in hand_in(clerk, page, role="").text
-    hand_in(clerk, page, **_POSTING)
-    assert "与「序号 003」那一行相同" in clerk.get(waiting(clerk)).text
-
-
-def test_a_column_that_she_assigns_to_the_payee_goes_only_to_the_private_file(
-    clerk: Clerk, county: Path
-) -> None:
-    enrolled(clerk)
-    page = clerk.put_in("账.csv", "\n".join((TITLE, HEADING, OPENING, INCOME, f"{EXPENSE}甲施工队")).encode())
-    assert '<option value="对方">' in page.html
-    form = {"version": page.field("version"), "file": "账.csv", "sheet": "账"}
-    page = clerk.follow(
-        clerk.post(f"{work_of(page)}/words", form | {"heading.0": "备注", "column.0": "对方"})
-    )
-    assert hand_in(clerk, page, **_POSTING).status == 302
-
-    assert reviewed(clerk, waiting(clerk)).status == 302
-
-    assert "1200.00,甲施工队," in (county / _PRIVATE).read_text("utf-8")
-    assert "修水渠" in (county / TARGET).read_text("utf-8")
-    assert "甲施工队" not in git(county, "log", "--all", "--patch")

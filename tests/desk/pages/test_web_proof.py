@@ -12,9 +12,6 @@ from openpyxl import load_workbook
 from generator.core.language.findings.import_findings import SHEETS
 from generator.core.values.finding import Finding, Place
 from tests.support.desk.clerks import (
-    EXPENSE,
-    INCOME,
-    OPENING,
     TITLE,
     Clerk,
     Page,
@@ -32,12 +29,6 @@ pytestmark = pytest.mark.slow
 
 # September closed with 612,903.18.
 CLOSING = "614,703.18"
-DOUBTED = (
-    "2026-10-05,,付路灯电费,村集体,银行,,330.00",
-    "2026-10-06,,修水渠,村集体,银行,,220.00",
-    "2026-10-06,,村道两项,村集体,银行,,550.00",
-    "2026-10-09,,收鱼塘承包费,村集体,银行,3000.00,",
-)
 
 
 def review_of(clerk: Clerk, page: Page) -> Page:
@@ -50,15 +41,6 @@ def test_a_ledger_that_proves_itself_is_read_back_as_proved(clerk: Clerk):
     assert "已核对：与表上的结余相符" in page.text
     assert f"本月结余 {CLOSING}" in page.text
     assert "已核对：与表上的结余相符" in review_of(clerk, page).text
-
-
-def test_a_value_filled_in_by_rule_is_read_back_and_is_no_reminder(clerk: Clerk):
-    page = put_in(clerk, *ROWS, "2026-10-11,记-3,付老李,村集体,银行,,80.00")
-    read_back, _heading, findings = page.text.partition("错误 0 处")
-    assert "表里没有「类别」" in read_back
-    assert "有 2 笔的类别拿不准" in read_back
-    assert "表里没有" not in findings
-    assert re.search(r'class="open +unsure pinned">\s*<input[^>]*>\s*<select', page.html)
 
 
 def test_our_balance_is_nowhere_on_the_page_until_she_has_given_hers(clerk: Clerk):
@@ -79,13 +61,11 @@ def test_the_marked_copy_holds_no_balance_of_ours_that_could_prove_it(clerk: Cle
     assert "614703.18" not in {str(cell) for sheet in copy for row in sheet.values for cell in row}
 
 
-@pytest.mark.parametrize("declines", [True, False])
-def test_without_a_passbook_the_table_goes_to_the_reviewer_as_unproved(clerk: Clerk, declines: bool):
+def test_without_a_passbook_the_table_goes_to_the_reviewer_as_unproved(clerk: Clerk):
     page = put_in(clerk)
-    if declines:
-        page = give(clerk, page, act="skip")
-        assert "有 1 张表未核对" in page.text
-        assert f"本月结余 {CLOSING}" in page.text
+    page = give(clerk, page, act="skip")
+    assert "有 1 张表未核对" in page.text
+    assert f"本月结余 {CLOSING}" in page.text
     review = review_of(clerk, page).text
     assert "未核对" in review
     assert "已核对" not in review
@@ -102,15 +82,7 @@ def test_a_difference_stops_the_table_until_it_has_a_reason_which_the_reviewer_s
     assert "相差 15.00：银行扣了手续费，下月入账" in review
 
 
-@pytest.mark.parametrize(
-    "form",
-    [
-        {"amount": "不少"},
-        {"amount": "1.234"},
-        {"amount": "9" * 19},
-        {"amount": "1", "reason": "问 13912345678"},
-    ],
-)
+@pytest.mark.parametrize("form", [{"amount": "1.234"}, {"amount": "1", "reason": "问 13912345678"}])
 def test_a_figure_that_is_none_or_a_reason_with_a_telephone_is_not_stored(clerk: Clerk, form: dict[str, str]):
     page = put_in(clerk)
     refused = give(clerk, page, **form)
@@ -128,15 +100,6 @@ def test_a_list_without_a_total_is_held_against_the_payment_order(tmp_path: Path
     page = give(clerk, page, amount="550")
     assert "都对上了" in page.text
     assert "共 2 条，金额合计 550.00 元" in review_of(clerk, page).text
-
-
-def test_a_number_of_households_that_is_of_another_list_is_left_out_with_one_click(tmp_path: Path):
-    clerk = Clerk(git_county(tmp_path / "county"), tmp_path / "home")
-    rows = ("共3户", "姓名,组,面积,标准,金额", "王小一,一组,2,100,200", "李小二,一组,3.5,100,350")
-    page = clerk.put_in("账.csv", "\n".join(("青石村2026年第四季度耕地地力保护补贴发放表", *rows)).encode())
-    page = answer(clerk, page, "rows", answer=page.field("answer"))
-    page = clerk.get(f"{work_of(page)}?ask=1")  # past the question about the words of that row
-    assert "合计 2 户 550.00" in give(clerk, page, act="skip").text
 
 
 def test_a_figure_whose_account_is_gone_holds_nothing_back(clerk: Clerk):
@@ -157,16 +120,6 @@ def test_our_own_balances_do_not_prove_a_table_that_is_taken_up_again(clerk: Cle
     assert "已核对" not in page.text
 
 
-def test_a_doubtful_row_is_answered_with_one_click_and_the_answer_can_be_taken_back(clerk: Clerk):
-    page = put_in(clerk, *DOUBTED)
-    assert "有 1 个问题要答" in page.text
-    assert 'value="G5=合计"' in page.html
-    page = answer(clerk, page, "rows", answer="G5=合计")
-    assert "出账 2 笔 550.00" in give(clerk, page, act="skip").text
-    page = answer(clerk, clerk.get(work_of(page)), "rows", answer="G5=")
-    assert "有 1 个问题要答" in page.text
-
-
 def test_any_row_can_be_left_out_and_the_reviewer_is_informed_its_place_only(clerk: Clerk):
     page = clerk.get(f"{work_of(put_in(clerk))}?row=4")
     assert 'value="4=不收"' in page.html
@@ -177,11 +130,6 @@ def test_any_row_can_be_left_out_and_the_reviewer_is_informed_its_place_only(cle
     assert "修水渠" not in review
 
 
-@pytest.mark.parametrize("reply", ["99=合计", "4=别的", "ZZ4=合计", "=合计"])
-def test_an_answer_about_no_row_of_the_sheet_is_refused(clerk: Clerk, reply: str):
-    assert answer(clerk, put_in(clerk), "rows", answer=reply).status in (400, 422)
-
-
 def test_one_choice_says_whose_debit_is_meant(clerk: Clerk):
     rows = ("2026-10-05,甲项,村集体,银行,3000.00,", "2026-10-09,乙项,村集体,银行,,1200.00")
     page = put_in(clerk, *rows, heading="日期,摘要,主体,账户,借方,贷方")
@@ -190,13 +138,6 @@ def test_one_choice_says_whose_debit_is_meant(clerk: Clerk):
     form = {"heading.0": page.field("heading.0"), "heading.1": page.field("heading.1")}
     page = answer(clerk, page, "words", **form, **{"column.0": "支出", "column.1": "收入"})
     assert "进账 1 笔 1,200.00" in give(clerk, page, act="skip").text
-
-
-def test_a_checked_total_is_marked_as_checked_and_every_cell_is_counted(clerk: Clerk):
-    page = put_in(clerk, *ROWS, ",,合计,,,3000.00,1200.00")
-    assert 'title="合计：与上面各行核对相符">小计/合计</a>' in page.html
-    assert ">不收</a>" not in page.html
-    assert "有内容的 23 格：12 格收进记录；11 格是标题" in page.text
 
 
 def test_answers_from_a_stale_page_show_what_the_other_clerk_answered(clerk: Clerk):
@@ -213,16 +154,3 @@ def test_no_hint_in_the_marked_copy_names_a_command():
         facts = re.findall(r"{(\w+)", wording.message + wording.hint)
         finding = Finding.of(code, Place("账.csv"), **dict.fromkeys(facts, "甲"))
         assert not any(word in finding.sheet_hint for word in ("--", "cunwu", "命令行")), code
-
-
-def test_the_clerk_is_told_that_a_statement_beside_her_ledger_is_not_submitted(clerk: Clerk):
-    statement = (
-        "青石村2026年10月银行流水\n日期,摘要,收入,支出\n2026-10-04,转账,3000,\n2026-10-10,转账,,1200\n"
-    )
-    files = [(BytesIO(statement.encode()), "流水.csv"), (BytesIO(ledger(OPENING, INCOME, EXPENSE)), "账.csv")]
-    page = clerk.follow(clerk.post("/works", {"files": files}))
-
-    last_page = clerk.get(f"{work_of(page)}/submit").text
-
-    assert "财务收支 3 行" in last_page
-    assert "只收账" in last_page

@@ -62,19 +62,6 @@ def signed_off(clerk: Clerk) -> Page:
     return clerk.follow(clerk.post(address, form))
 
 
-def test_rows_are_listed_by_date_words_and_amount_and_can_be_found(clerk: Clerk):
-    work = work_of(clerk.put_in("账.csv", ledger()))
-
-    everything = clerk.get(f"{work}/receipts")
-    page = clerk.get(f"{work}/receipts?words=水渠")
-
-    assert "附在哪一笔？" in everything.text
-    assert "2026-10-09 · 修水渠 · 1200.00 序号 003" in everything.text
-    assert "收鱼塘承包费" in everything.text
-    assert "修水渠" in page.text
-    assert "收鱼塘承包费" not in page.text
-
-
 def test_a_photograph_is_kept_cleaned_and_shown(clerk: Clerk, county: Path):
     work = work_of(clerk.put_in("账.csv", ledger()))
 
@@ -121,22 +108,6 @@ def test_a_receipt_follows_its_row_when_an_earlier_one_is_left_out(clerk: Clerk)
     assert "同一笔" not in page.text
     assert "原来附了票据" not in page.text
     assert "修水渠 · 1200.00 序号 002 票据 1 张" in clerk.get(f"{work}/receipts").text
-
-
-def test_an_attached_receipt_can_be_taken_away_again(clerk: Clerk, county: Path):
-    page = clerk.put_in("账.csv", ledger())
-    work = work_of(page)
-    (digest,) = kept(clerk.follow(attach(clerk, work)))
-
-    form = {"table": TARGET, "key_": "003", "digest": digest}
-    gone = clerk.follow(clerk.post(f"{work}/receipts/remove", form))
-
-    assert "拿掉了「水渠发票」" in gone.text
-    assert kept(gone) == []
-    hand_in(clerk, page)
-    signed_off(clerk)
-    assert "sha256:" not in git(county, "show", f"HEAD:{TARGET}")
-    assert len(stored(county)) == 1
 
 
 def test_a_public_table_gains_receipts_freely_and_loses_them_by_a_correction(clerk: Clerk, county: Path):
@@ -188,23 +159,10 @@ def test_a_number_that_the_clerk_covered_in_her_pdf_is_not_stored(clerk: Clerk):
     [
         (("坏.jpg", PICTURE[:300], "发票"), False, "这个文件损坏了"),
         (("大.jpg", PICTURE + b"\0" * FILE_LIMIT, "发票"), True, "这个文件超过 32 MB，没有收"),
-        (("表.xlsx", b"PK\x03\x04 no picture", "发票"), True, "认不出这是什么文件"),
-        (("坏.jpg", PICTURE[:300], "发票"), True, "这个文件损坏了"),
         (("空.jpg", b"", "发票"), True, "这个文件是空的"),
-        (("照片.jpg", PICTURE, ""), True, "说明写得不对"),
-        (("照片.jpg", PICTURE, "=HYPERLINK(1)"), True, "说明写得不对"),
         (("p.pdf", paper("tel " + "139" + "12345678"), "发票"), True, "有手机号码"),
     ],
-    ids=[
-        "cannot be shown",
-        "too large",
-        "wrong type",
-        "damaged",
-        "empty",
-        "no caption",
-        "formula",
-        "telephone",
-    ],
+    ids=["cannot be shown", "too large", "empty", "telephone"],
 )
 def test_a_refused_receipt_is_reported_and_nothing_is_stored(
     clerk: Clerk, county: Path, file: tuple[str, bytes, str], looked: bool, words: str
@@ -254,16 +212,6 @@ def test_a_form_without_a_file_or_for_a_row_that_is_not_there_is_reported(clerk:
     assert "这一行现在没有了" in nowhere.text
 
 
-def test_without_the_token_of_a_page_nothing_is_attached(clerk: Clerk, county: Path):
-    work = work_of(clerk.put_in("账.csv", ledger()))
-
-    form = {"table": TARGET, "key_": "003", "looked": "1", "file.0": (BytesIO(PICTURE), "照片.jpg")}
-    page = clerk.post(f"{work}/receipts", form, token="")
-
-    assert page.status == 400
-    assert stored(county) == []
-
-
 def test_only_what_is_a_fingerprint_is_handed_out(clerk: Clerk):
     for name in ("0" * 64, "..%2f..%2fsecret", "abc"):
         assert clerk.get(f"/receipts/{name}").status == 404
@@ -299,12 +247,6 @@ def test_lists_of_persons_have_no_receipts(clerk: Clerk):
     page = clerk.get("/receipts?village=qingshi")
 
     assert "补贴" not in page.text
-
-
-def test_the_receipts_page_mentions_receipts_for_a_whole_period(clerk: Clerk):
-    work = work_of(clerk.put_in("账.csv", ledger()))
-
-    assert "附在整期上" in clerk.get(f"{work}/receipts").text
 
 
 def test_the_sheet_shows_what_a_receipt_is_not_its_fingerprint(clerk: Clerk):

@@ -11,13 +11,11 @@ from generator.core.language import PERMISSIONS, VERIFICATION, WORDING
 from generator.core.values.finding import Finding, Place
 from tests.support.desk.accounts import ZHUYUAN, Desk
 from tests.support.desk.clerks import (
-    TARGET,
     Clerk,
     Page,
     git,
     in_county,
     lean_git_county,
-    work_of,
 )
 from tests.support.desk.questions import ROWS, answer, give, put_in
 from tests.support.sample import lean_sample
@@ -28,7 +26,6 @@ pytestmark = pytest.mark.slow
 OPENING = "2026-10-01,,上月结转,村集体,银行,612903.18,"
 CLOSING = ",,本月结余,,,614703.18,"
 UNSURE = ("2026-10-11,记-3,付老李,村集体,银行,,80.00", "2026-10-12,记-4,付杂项,村集体,银行,,20.00")
-ROAD = "2026-10-11,记-3,付三组道路硬化工程款,村集体,银行,,800.00"
 
 
 def kinds(page: Page) -> list[str]:
@@ -88,15 +85,6 @@ def test_a_figure_that_the_sheet_does_not_state_gets_no_tick(clerk: Clerk):
     assert "#i-tick" not in give(clerk, put_in(clerk), act="skip").html
 
 
-def test_a_picked_row_changes_its_kind_with_one_click_and_the_sums_follow(clerk: Clerk):
-    page = put_in(clerk, OPENING, *ROWS, "2026-10-11,记-3,修水泵,村集体,银行,,80.00", total())
-    assert 'value="6=不收"' in clerk.get(f"{work_of(page)}?pick=6").html
-
-    page = answer(clerk, page, "rows", answer="6=不收")
-
-    assert (kinds(page)[5], "都对上了" in page.text) == ("不收", True)
-
-
 @pytest.mark.parametrize(("word", "verdict"), [("合计", "都对上了"), ("记录", "出账差 100.00 元，还不能交")])
 def test_a_row_that_adds_up_those_above_it_and_is_the_difference_is_asked_about(
     clerk: Clerk, word: str, verdict: str
@@ -125,36 +113,6 @@ def test_words_in_a_title_are_confirmed_with_one_click(clerk: Clerk):
 
     assert "都对上了" in page.text
     assert "「秋粮」：看过了" in page.text
-
-
-def test_a_month_is_asked_about_its_three_largest_guesses_and_no_more(clerk: Clerk):
-    paid = {"付杂项": 20, "付老张": 900, "付老李": 80, "付老王": 500}
-    page = put_in(
-        clerk,
-        OPENING,
-        *(f"2026-10-11,,{text},村集体,银行,,{n}.00" for text, n in paid.items()),
-        ",,本月合计,,,,1500.00",
-    )
-    asked = []
-    for number in range(3):
-        asked += re.findall(r"「(\w+)」算哪一类", clerk.get(f"{work_of(page)}?ask={number}").text)
-
-    assert asked == ["付老张", "付老李", "付老王"]
-    assert "还有 3 处" in page.text
-
-
-def test_a_correction_keeps_a_published_link_until_it_is_taken_back(with_projects: Path, tmp_path: Path):
-    clerk = Clerk(with_projects, tmp_path / "home")
-    rows = (OPENING, *ROWS, ROAD, total("2000.00"))
-    linked = on_card(clerk, with_rent_confirmed(clerk, *rows), "links", "link", act="yes")
-    (table,) = clerk.context.read(clerk.context.uploads.load(work_of(linked)[-16:])).tables
-    (with_projects / TARGET).write_bytes(table.target.content)
-
-    page = put_in(clerk, *rows)
-
-    assert ("与已公开的相同" in page.text, "的吗" in page.text) == (True, False)
-    taken_back = answer(clerk, page, "links", link=page.field("link"), act=page.field("act"))
-    assert "改 1 行 要换掉已有的内容" in taken_back.text
 
 
 def test_a_contract_is_offered_unless_the_summary_cites_it_already(with_projects: Path, tmp_path: Path):

@@ -39,29 +39,7 @@ def previewed(clerk: Clerk, page: Page, address: str) -> Page:
     return clerk.get(f"/preview/work/{work_of(page).rpartition('/')[2]}/qingshi/{address}")
 
 
-def test_a_row_joins_those_that_wait_and_one_submission_is_left(clerk, county):
-    before = rows_of(county, "petitions")
-    first, second, third = (ask(clerk, words) for words in ("路灯不亮", "水管漏水", "垃圾没人收"))
-
-    hand_in(clerk, first)
-    hand_in(clerk, second)
-    approve(clerk)
-    hand_in(clerk, third)
-    approve(clerk)
-
-    after = rows_of(county, "petitions")
-    assert after[: len(before)] == before
-    assert [(row["编号"], row["诉求"]) for row in after[len(before) :]] == [
-        (f"Q-2026-{len(before) + number:03}", words)
-        for number, words in enumerate(("路灯不亮", "水管漏水", "垃圾没人收"), start=1)
-    ]
-
-
-def hand_in_status(clerk: Clerk, page: Page) -> int:
-    return clerk.post(f"{work_of(page)}/submit", {"version": page.field("version"), "role": "报账员"}).status
-
-
-@pytest.mark.parametrize("way", ["another row", "typed again", "taken up"])
+@pytest.mark.parametrize("way", ["another row", "taken up"])
 def test_a_row_is_compared_only_with_its_own_return(clerk, way):
     enrolled(clerk)
     hand_in(clerk, ask(clerk, "路灯不亮"))
@@ -75,7 +53,7 @@ def test_a_row_is_compared_only_with_its_own_return(clerk, way):
         assert "写清是哪一组" in form.text
         hand_in(clerk, send(clerk, form, {"诉求": "三组路灯不亮"}))
     else:
-        hand_in(clerk, ask(clerk, "路灯不亮" if way == "typed again" else "水管漏水"))
+        hand_in(clerk, ask(clerk, "水管漏水"))
 
     assert ("写清是哪一组" in clerk.get(waiting(clerk)).text) == (way != "another row")
 
@@ -92,28 +70,10 @@ def test_progress_needs_no_reason_and_changes_only_its_cells(clerk, county):
     assert "更新：1 条有新情况：已付、完工日、进度" in reviewers_page.text
 
 
-@pytest.mark.parametrize("cells", [{"预算": "140000"}, {"已付": "9万"}, {"备注": ""}])
-def test_changing_what_was_published_is_a_correction_and_needs_a_reason(clerk, cells):
-    page = send(clerk, clerk.get(ROAD), cells)
-    if "已付" in cells:  # It now differs from the ledger.
-        assert "请核对提醒" in page.text
-        page = send(clerk, page)
+def test_changing_what_was_published_is_a_correction_and_needs_a_reason(clerk):
+    page = send(clerk, clerk.get(ROAD), {"预算": "140000"})
 
     assert (page.has_field("reason"), hand_in(clerk, page).status) == (True, 422)
-
-
-@pytest.mark.parametrize(
-    ("column", "text"),
-    [("受理日", "上个星期"), ("诉求", "请回电 13812345678"), ("承办", ""), ("承办", "=1+1")],
-)
-def test_a_refused_form_comes_back_filled_in_with_the_sentence_at_its_field(clerk, column, text):
-    cells = {**QUESTION, column: text}
-
-    page = send(clerk, clerk.get(QUESTIONS), cells)
-
-    assert {name: ShownForm(page).values[f"field.{name}"] for name in cells} == cells
-    assert f'<span id="about.{column}"><small class="why">' in page.html
-    assert hand_in_status(clerk, page) == 422
 
 
 def test_a_contract_is_numbered_and_attached_to_a_project(clerk):

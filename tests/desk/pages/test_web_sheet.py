@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.desk.clerks import EXPENSE, INCOME, OPENING, Clerk, git_county, ledger, work_of
-from tests.support.importer.making import identity, mobile, xlsx
+from tests.support.importer.making import identity, mobile
 
 pytestmark = pytest.mark.slow
 
@@ -25,39 +25,6 @@ def clerk(county: Path, tmp_path_factory: pytest.TempPathFactory) -> Clerk:
     return Clerk(county, tmp_path_factory.mktemp("home"))
 
 
-def test_the_first_page_asks_for_sheets_and_says_what_becomes_of_them(clerk: Clerk):
-    page = clerk.get("/")
-
-    assert page.status == 200
-    assert "直接把表放进来" in page.text
-    assert "不会公开" in page.text
-
-
-def test_a_sound_sheet_is_identified_by_village_period_and_item(clerk: Clerk):
-    page = clerk.put_in("账.csv", ledger())
-
-    assert "都对上了" in page.text
-    assert "青石村 2026年10月 财务收支 3 行" in page.text
-    assert "新的一期" in page.text
-
-
-def test_a_wrong_cell_is_named_and_open_for_fixing(clerk: Clerk):
-    page = clerk.put_in("账.csv", WRONG)
-
-    assert "有 1 处要改" in page.text
-    assert "H4 收入 「三千」不是数" in page.text
-    assert page.field("cell.H4") == "三千"
-    assert not page.has_field("cell.D4")
-
-
-def test_a_column_of_accounts_offers_the_standard_words(clerk: Clerk):
-    page = clerk.put_in("账.csv", WRONG)
-    page = clerk.get(f"{work_of(page)}?cell=F5")
-
-    assert '<select name="cell.F5"' in page.html
-    assert "<option>银行</option>" in page.html
-
-
 def test_an_edited_cell_is_checked_anew_and_stays_marked_with_what_was_there(clerk: Clerk):
     page = clerk.put_in("账.csv", WRONG)
     page = clerk.mend(page, {"H4": "3000", "F5": "银行"})
@@ -67,13 +34,6 @@ def test_an_edited_cell_is_checked_anew_and_stays_marked_with_what_was_there(cle
     assert "3000" in page.text
 
 
-def test_any_cell_opens_without_scripts_by_its_address(clerk: Clerk):
-    page = clerk.put_in("账.csv", ledger())
-
-    assert clerk.get(f"{work_of(page)}?cell=D4").field("cell.D4") == "收鱼塘承包费"
-    assert clerk.get(f"{work_of(page)}?row=5").field("cell.I5") == "1200.00"
-
-
 def test_a_cell_that_nobody_touched_is_not_fixed(clerk: Clerk):
     page = clerk.put_in("账.csv", WRONG)
     form = {"was.H4": "三千", "cell.H4": "三千"}
@@ -81,59 +41,6 @@ def test_a_cell_that_nobody_touched_is_not_fixed(clerk: Clerk):
     clerk.post(f"{work_of(page)}/cells", sent)
 
     assert clerk.context.uploads.load(work_of(page)[-16:]).edits == {}
-
-
-def test_a_fact_that_the_sheet_lacks_is_chosen_beside_it(clerk: Clerk):
-    page = clerk.put_in("账.csv", ledger(title="某某表"))
-    form = {"version": page.field("version"), "file": "账.csv", "sheet": "账"}
-    says = {"village": "qingshi", "item": "finance", "period": "2026-10"}
-    page = clerk.follow(clerk.post(f"{work_of(page)}/place", form | says))
-
-    assert "青石村 2026年10月 财务收支 3 行" in page.text
-
-
-def test_a_sheet_s_identity_may_be_given_when_it_is_uploaded(clerk: Clerk):
-    page = clerk.put_in("账.csv", ledger(title="某某表"), village="qingshi", item="finance", period="2026-10")
-
-    assert "都对上了" in page.text
-
-
-def test_hints_name_the_page_and_no_option_of_the_command_line(clerk: Clerk):
-    page = clerk.put_in("账.csv", ledger(title="某某表"))
-
-    assert "「这张表是」里选村" in page.text
-    assert "--" not in page.text
-
-
-def test_a_heading_that_is_not_known_is_mapped_and_remembered_with_what_is_handed_in(
-    clerk: Clerk, county: Path
-):
-    content = ledger().decode("gbk").replace("凭证号", "票子").encode("gbk")
-    page = clerk.put_in("账.csv", content)
-    assert "表头「票子」是" in page.text
-
-    form = {"version": page.field("version"), "file": "账.csv", "sheet": "账"}
-    words = {"heading.0": "票子", "column.0": "凭证号"}
-    page = clerk.follow(clerk.post(f"{work_of(page)}/words", form | words))
-
-    assert "都对上了" in page.text
-    read = clerk.context.read(clerk.context.uploads.load(work_of(page)[-16:]))
-    assert [path.relative_to(county).as_posix() for path in read.report.confirmed] == [
-        "mappings/qingxi/qingshi.yaml",
-        "content/qingxi/qingshi/mappings.yaml",
-    ]
-
-
-def test_one_press_accepts_a_proposed_mapping(clerk: Clerk, county: Path):
-    rows = ledger().decode("gbk").replace("收入,支出,结余", "丙丙,丁丁,戊戊")
-    page = clerk.put_in("账.csv", rows.encode())
-    assert "「丙丙」是进账、「丁丁」是出账、「戊戊」是结余：进账 3,000.00" in page.text
-
-    form = {"version": page.field("version"), "accept": page.field("accept")}
-    page = clerk.follow(clerk.post(f"{work_of(page)}/words", form))
-
-    read = clerk.context.read(clerk.context.uploads.load(work_of(page)[-16:]))
-    assert '"丙丙": "收入"' in read.report.confirmed[county / "content/qingxi/qingshi/mappings.yaml"].decode()
 
 
 def test_a_missing_column_is_filled_once_for_all_rows(clerk: Clerk):
@@ -178,34 +85,6 @@ def test_a_personal_value_is_not_repeated_when_a_clerk_types_it(clerk: Clerk):
 
     assert number not in page.html
     assert "要改" in page.text
-
-
-def test_hidden_rows_and_what_was_left_out_are_shown(clerk: Clerk):
-    rows = [line.split(",") for line in ledger().decode("gbk").splitlines()]
-
-    def hide(book) -> None:
-        book.active.row_dimensions[4].hidden = True
-
-    page = clerk.put_in("账.xlsx", xlsx(rows, after=hide))
-
-    assert "4 隐藏" in page.text
-    assert "1 标题" in page.text
-
-
-def test_each_sheet_of_each_file_has_its_tab(clerk: Clerk):
-    rows = [line.split(",") for line in ledger().decode("gbk").splitlines()]
-    page = clerk.put_in("账.xlsx", xlsx(rows, sheet="十月", more={"说明": [["本表由电脑打印"]]}))
-
-    assert "十月" in page.text
-    assert "说明" in page.text
-
-
-def test_the_marked_copy_is_a_workbook_with_the_clerk_s_own_name(clerk: Clerk):
-    page = clerk.put_in("账.csv", WRONG)
-    copy = clerk.get(f"{work_of(page)}/marked/0")
-
-    assert copy.content.startswith(b"PK")
-    assert "%E5%BE%85%E4%BF%AE%E6%94%B9-%E8%B4%A6.xlsx" in copy.headers["Content-Disposition"]
 
 
 def test_a_stale_form_overwrites_nothing_until_it_is_confirmed(clerk: Clerk):

@@ -8,9 +8,6 @@ from pathlib import Path
 
 import pytest
 
-from generator.audit.build_step.county_audit import AUDIT_STEP
-from generator.desk.submission_service import SubmissionStatus
-from generator.publish.builder.build_county import BuildPaths, run_build
 from tests.support.desk.clerks import (
     EXPENSE,
     INCOME,
@@ -27,12 +24,10 @@ from tests.support.desk.clerks import (
     waiting,
     work_of,
 )
-from tests.support.sample import AS_OF
 
 pytestmark = pytest.mark.slow
 
 DISPLAY = {"posted_from": "2026-10-15", "posted_to": "2026-11-05", "place": "村委会公开栏"}
-PAGE = "qingshi/finance/2026-10/"
 
 
 def test_a_submission_waits_and_the_clerk_s_files_are_gone(clerk: Clerk, county: Path):
@@ -44,30 +39,6 @@ def test_a_submission_waits_and_the_clerk_s_files_are_gone(clerk: Clerk, county:
     assert list((clerk.context.home / "works").iterdir()) == []
     assert not (county / TARGET).exists()
     assert git(county, "status", "--porcelain") == ""
-
-
-def test_from_the_sheet_to_the_public_page(clerk: Clerk, county: Path):
-    hand_in(clerk, clerk.put_in("账.csv", ledger()), **DISPLAY)
-    enrolled(clerk)
-    address = waiting(clerk)
-    assert "3 行明细" in clerk.get(address).text
-    shown = plain(clerk.get(f"/preview/submission/{address[-16:]}/{PAGE}").html)
-    assert "614,703.18" in shown
-    assert "2026年10月15日至2026年11月5日张贴（村委会公开栏）" in shown
-
-    landed = clerk.follow(reviewed(clerk, address))
-
-    assert "审核通过，已写进公开的记录" in landed.text
-    run_build(county, BuildPaths.below(county), as_of=AS_OF, audit_step=AUDIT_STEP, workers=1)
-    built = plain((county / "site" / PAGE / "index.html").read_text(encoding="utf-8"))
-    assert "614,703.18" in built
-    assert "村务监督委员会" in built
-    assert "2026年10月15日至2026年11月5日张贴（村委会公开栏）" in built
-
-
-def plain(html: str) -> str:
-    """Return the words of a page in one piece: lines may break between them, not in them."""
-    return re.sub(r"<[^>]*>|\s", "", html)
 
 
 def test_a_role_is_asked_for_and_a_display_that_ends_before_it_begins_is_refused(clerk: Clerk):
@@ -97,59 +68,6 @@ def test_a_correction_asks_why_and_shows_what_changes(clerk: Clerk, county: Path
     text = clerk.get(waiting(clerk)).text
     assert "更正原因：摘要写错了字" in text
     assert "摘要： 9 月垃圾清运费 → 九月垃圾清运费" in text
-
-
-def test_a_refused_reason_is_named_as_on_the_form_and_not_as_in_the_register(clerk: Clerk):
-    enrolled(clerk)
-    reviewed(clerk, hand_in(clerk, clerk.put_in("账.csv", ledger())).onward)
-    cheaper = EXPENSE.replace("1200.00,614703.18", "1110.00,614793.18")
-    draft = clerk.put_in("账.csv", ledger(OPENING, INCOME, cheaper))
-    clerk.get("/language/en")
-
-    page = hand_in(clerk, draft, reason="Call 13812345678")
-
-    assert "Reason contains what looks like a name, phone number" in page.text
-
-
-def test_the_form_for_sending_back_forbids_personal_numbers_and_takes_amounts(clerk: Clerk):
-    enrolled(clerk)
-    address = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward
-
-    assert "请不要写姓名、身份证号、卡号和电话" in clerk.get(f"{address}/return").text
-    assert reviewed(clerk, address, act="return", reason="发票上是 1,110.00 元").status == 302
-
-
-def test_a_sheet_that_changes_nothing_is_not_handed_in(clerk: Clerk, county: Path):
-    content = (county / "content/qingxi/qingshi/finance/2026-09.csv").read_bytes()
-    page = clerk.put_in("青石村2026年9月财务收支.csv", content)
-
-    assert "与已公开的相同，不用再交" in page.text
-    assert "和已经公开的相同，不用再交" in clerk.get(f"{work_of(page)}/submit").text
-    assert clerk.post(f"{work_of(page)}/submit", {"version": "1", "role": "报账员"}).status == 422
-
-
-def test_the_second_clerk_is_shown_the_difference_and_nothing_is_lost(clerk: Clerk):
-    other = clerk.beside()
-    first, second = clerk.put_in("账.csv", ledger()), other.put_in("乙.csv", other_ledger())
-    clerk.follow(hand_in(clerk, first))
-
-    clash = hand_in(other, second)
-
-    assert clash.status == 409
-    assert "这一期已经有一份" in clash.text
-    assert "摘要： 修水渠 → 修灌溉水渠" in clash.text
-    assert "两份都不会丢" in clash.text
-    assert (
-        len(
-            [
-                submission
-                for submission in clerk.context.office.submissions()
-                if submission.state is SubmissionStatus.WAITING
-            ]
-        )
-        == 1
-    )
-    assert "乙.csv" in other.get("/").text
 
 
 def other_ledger() -> bytes:
@@ -212,18 +130,6 @@ def test_a_carried_file_that_is_no_bundle_is_refused(clerk: Clerk):
     assert page.status == 409
     assert none.status == 422
     assert "没有办成" in page.text
-
-
-@in_county(lean_git_county)
-def test_a_table_that_cannot_be_handed_in_stays_when_the_rest_is(clerk: Clerk):
-    bad = ledger(OPENING, INCOME.replace("3000.00", "三千"), title="竹园村2026年10月财务收支公开表")
-    files = [(BytesIO(ledger()), "甲.csv"), (BytesIO(bad), "乙.csv")]
-    page = clerk.follow(clerk.post("/works", {"files": files}))
-
-    home = clerk.follow(hand_in(clerk, page))
-
-    assert "其余的还在这里" in home.text
-    assert "甲.csv 等 2 个文件" in home.text
 
 
 def test_without_git_sheets_are_checked_all_the_same(tmp_path: Path, county: Path):

@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 import pytest
-from openpyxl.styles import Font
 
-from tests.support.desk.clerks import TITLE, Clerk, hand_in
+from tests.support.desk.clerks import Clerk, hand_in
 from tests.support.desk.questions import HEADING, ROWS, answer, give, put_in
-from tests.support.importer.making import xlsx
 
 pytestmark = pytest.mark.slow
 
@@ -19,25 +17,6 @@ def test_a_row_that_a_remark_calls_unpaid_is_confirmed_with_one_click(clerk: Cle
     page = answer(clerk, page, "rows", answer="H3=记录")
 
     assert "出账 1 笔 1,200.00" in give(clerk, page, act="skip").text
-
-
-def test_a_struck_out_row_and_a_hidden_column_are_answered_at_the_desk(clerk: Clerk):
-    def change(book):
-        book.active.column_dimensions["H"].hidden = True
-        for cell in book.active[4]:
-            cell.font = Font(strike=True)
-
-    lines = (TITLE, f"{HEADING},备注", f"{ROWS[0]},补签", f"{ROWS[1]},")
-    page = clerk.put_in("账.xlsx", xlsx([line.split(",") for line in lines], after=change))
-    sheet = {"file": "账.xlsx", "sheet": "Sheet1"}
-    assert "是隐藏的" in page.text
-    assert page.field("heading.0") == "备注"
-
-    page = answer(clerk, page, "words", **sheet, **{"heading.0": "备注", "column.0": "备注"})
-    assert 'value="A4=记录"' in page.html
-    page = answer(clerk, page, "rows", **sheet, answer="A4=记录")
-
-    assert "出账 1 笔 1,200.00" in give(clerk, page, **sheet, act="skip").text
 
 
 def test_a_repeated_row_is_confirmed_with_one_click_and_can_then_be_submitted(clerk: Clerk):

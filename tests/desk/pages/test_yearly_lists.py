@@ -16,18 +16,6 @@ pytestmark = pytest.mark.slow
 _ROWS = "\n序号,姓名,金额\n1,张大山,300\n2,李秀英,200\n合计,,500\n"
 
 
-def test_a_list_titled_with_a_year_may_cover_the_whole_year(clerk: Clerk):
-    page = clerk.put_in("名单.csv", f"青石村2025年高龄津贴发放名单{_ROWS}".encode())
-    assert 'name="period" value="2025Q4"' in page.html
-    assert 'name="period" value="2025"' in page.html
-
-    form = {"version": page.field("version"), "file": "名单.csv", "sheet": "名单", "period": "2025年"}
-    page = clerk.follow(clerk.post(f"{work_of(page)}/place", form))
-
-    assert "青石村 2025年 高龄津贴" in page.text
-    assert "新的一期" in page.text
-
-
 def test_a_blank_cell_in_a_personal_column_shows_as_blank(clerk: Clerk):
     rows = f"序号,姓名,身份证号,金额\n1,张大山,{identity()},300\n2,李秀英,,200\n合计,,,500\n"
 

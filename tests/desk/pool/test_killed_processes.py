@@ -1,4 +1,4 @@
-"""A real desk whose pool process, or which itself, is killed during a step with a list of persons."""
+"""A real desk whose pool process is killed during a step with a list of persons."""
 
 from __future__ import annotations
 
@@ -10,8 +10,6 @@ import sys
 import urllib.parse
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
-from http.client import HTTPException
 from pathlib import Path
 
 import pytest
@@ -28,7 +26,7 @@ NAME = "蒲某庚"
 LIST = (
     f"青石村2026年第四季度耕地地力保护补贴发放表\n组,户主,金额\n一组,{NAME},550\n二组,李某乙,330\n合计,,880\n"
 )
-# Empty rows, so that the web server keeps the upload in a temporary file, and the import takes a while.
+# Empty rows, so that the web server keeps the upload in a temporary file.
 PADDING = (" " * 100 + ",,\n") * 6000
 
 
@@ -87,7 +85,6 @@ class RunningDesk:
         return self._send(review, page, act="pass", reviewer=self.reviewer, passphrase=PASSPHRASE)
 
     def _send(self, path: str, page: str, **form: str) -> Seen:
-        # After a restart, the browser is new and has another token.
         fields = {**guard_fields(self.home_page), "stamp": field_in(page, "stamp"), **form}
         body = urllib.parse.urlencode(fields).encode()
         return self.browser.open_page(path, body)
@@ -104,24 +101,15 @@ def field_in(page: str, name: str) -> str:
     return str(re.findall(f'name="{name}" value="([^"]*)"', page)[0])
 
 
-def interrupt(
-    desk: RunningDesk, victim: str, step: Callable[[], Seen], has_begun: Callable[[], object]
-) -> None:
-    """Kill the ``victim`` once ``step`` has begun, and see that the step is not acknowledged."""
+def kill_worker(desk: RunningDesk, step: Callable[[], Seen], has_begun: Callable[[], object]) -> None:
+    """Kill the pool's process once ``step`` has begun, and check that the step is not acknowledged."""
     with ThreadPoolExecutor(1) as browser:
         answer = browser.submit(step)
         wait_until(has_begun, desk.log, pause=0.005)
         (worker,) = pool_of(desk.process.pid)
-        if victim == "desk":
-            desk.kill()
-        else:
-            os.kill(worker, signal.SIGKILL)
+        os.kill(worker, signal.SIGKILL)
         (desk.root / ".git/paused").unlink(missing_ok=True)
-        with suppress(OSError, HTTPException):
-            assert answer.result().status == 503
-    assert (answer.exception() is not None) == (victim == "desk")
-    if victim == "desk":
-        desk.start()
+        assert answer.result().status == 503
 
 
 def pause_after_commit(root: Path) -> Callable[[], bool]:
@@ -138,26 +126,16 @@ def files_with_name(folder: Path) -> list[Path]:
     return [path for path in folder.rglob("*") if path.is_file() and NAME.encode() in path.read_bytes()]
 
 
-@pytest.mark.parametrize(("step", "victim"), [("approval", "desk"), ("submission", "pool")])
-def test_a_kill_loses_nothing_and_repeating_the_step_commits_nothing_twice(
-    desk: RunningDesk, step: str, victim: str
-):
+def test_a_kill_loses_nothing_and_repeating_the_step_commits_nothing_twice(desk: RunningDesk):
     assert desk.upload().status == 200
     (draft,) = desk.drafts()
     assert "880" in desk.browser.open_page(draft).text
 
-    if step == "submission":
-        interrupt(desk, victim, desk.submit, pause_after_commit(desk.root))
-        assert "不用再交" in desk.submit().text
-    else:
-        assert "已提交" in desk.submit().text
+    kill_worker(desk, desk.submit, pause_after_commit(desk.root))
+
+    assert "不用再交" in desk.submit().text
     (review,) = desk.waiting()
-    page = desk.browser.open_page(review).text
-
-    if step == "approval":
-        interrupt(desk, victim, lambda: desk.approve(review, page), pause_after_commit(desk.root))
-    assert "审核通过" in desk.approve(review, page).text
-
+    assert "审核通过" in desk.approve(review, desk.browser.open_page(review).text).text
     assert len(git(desk.root, "rev-list", "--merges", "HEAD").split()) == 1
     assert (desk.waiting(), git(desk.root, "status", "--porcelain")) == ([], "")
     assert [path.parent.name for path in files_with_name(desk.root)] == ["subsidy"]

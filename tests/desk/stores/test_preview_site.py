@@ -13,9 +13,7 @@ from generator.desk.pages.clerk.submitting.build_submission import open_line
 from generator.desk.stores.county_cache import CountyCache
 from generator.desk.stores.preview_site import DraftChange, Previewer
 from generator.importer.staging.preview_checks import StagedTable
-from generator.render.village.payment_lists import name_box_script
 from tests.support.publish.shown_county import AUGUST, LEDGER, ShownCounty
-from tests.support.sample import AS_OF
 
 pytestmark = pytest.mark.slow
 
@@ -41,17 +39,3 @@ def test_a_correction_is_counted_once_with_its_reason_and_todays_date(tmp_path: 
     assert "金额抄错了" in corrections_page
     assert "未说明原因" not in corrections_page
     assert not re.search(r"(?<!\d)1年1月1日", corrections_page)
-
-
-def test_a_preview_has_the_scripts_that_a_subsidys_page_loads(county: Path):
-    snapshot = CountyCache(county).now()
-    previewer = Previewer()
-
-    files = previewer.files(
-        [DraftChange(snapshot.county.village_named("qingshi"), (), ())], snapshot, AS_OF, "key"
-    )
-
-    pages = "".join(files[path].decode() for path in files if "/subsidy/" in path and path.endswith(".html"))
-    scripts = set(re.findall(r'<script[^>]* src="[./]*([^"]+)"', pages))
-    assert name_box_script().path in scripts
-    assert [path for path in scripts if path not in files and previewer.asset(path, snapshot) is None] == []

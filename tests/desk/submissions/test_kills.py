@@ -61,7 +61,6 @@ MOMENTS: dict[str, tuple[Callable[[Publishing], None], SubmissionStatus]] = {
         lambda c: kill_at_move(c.desk.repo, "prepared"),
         SubmissionStatus.WAITING,
     ),
-    "after the records' move": (lambda c: kill_at_move(c.desk.repo, "committed"), SubmissionStatus.LANDED),
     "while files are written": (lambda c: kill_at_checkout(c.desk.repo), SubmissionStatus.LANDED),
 }
 

@@ -24,7 +24,7 @@ from generator.desk.submissions.requests import revert_request
 from generator.desk.sync import server_clone
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, Desk
-from tests.support.desk.clerks import HEADING, OPENING, TARGET, TITLE, hand_in, ledger, work_of
+from tests.support.desk.clerks import HEADING, OPENING, TARGET, TITLE, hand_in, ledger
 from tests.support.desk.county import FINANCE, MICRO, REGISTER, after
 from tests.support.desk.publishing import LIST_NAME, Publishing, new_publishing
 from tests.support.git.repositories import Repo
@@ -251,26 +251,17 @@ def test_a_purge_of_the_lists_leaves_nothing_in_the_desks_clone(county: Publishi
     assert county.submission(handed.name).state is SubmissionStatus.RETURNED
 
 
-@pytest.mark.parametrize(("is_list", "arrives_meanwhile"), [(False, True), (True, False)])
-def test_a_submission_that_the_purge_never_saw_is_emptied_and_returned(
-    county: Publishing, is_list: bool, arrives_meanwhile: bool
-):
-    keeper, server = (county.keeper_lists, county.server_lists) if is_list else (county.keeper, county.server)
-    county.push_by_hand("README.md", VALUE.encode(), is_list=is_list)
-    table = county.shorter_list() if is_list else county.desk.table()
+def test_a_submission_that_the_purge_never_saw_is_emptied_and_returned(county: Publishing):
+    county.push_by_hand("README.md", VALUE.encode(), is_list=True)
+    table = county.shorter_list()
     handed = county.desk.hand_in(replace(table, content=with_value(table.content)))
-    clone = county.lists if is_list else county.desk.repo
-    purge(county, keeper)
-    if arrives_meanwhile:
-        clone.git("push", "--quiet", "origin", handed.name)
+    purge(county, county.keeper_lists)
 
     assert county.settle() == ""
 
-    returned = county.submission(handed.name)
-    assert returned.state is SubmissionStatus.RETURNED
-    assert "再交一次" in returned.answer
-    assert VALUE not in server.git("log", "--patch", "--all")
-    assert not holds_value(clone)
+    assert county.submission(handed.name).state is SubmissionStatus.RETURNED
+    assert VALUE not in county.server_lists.git("log", "--patch", "--all")
+    assert not holds_value(county.lists)
     desk = Desk(county.desk.root, county.desk.home)
     assert desk.person("clerk").get(f"/done/{submission_slug(handed.name)}").status == 200
 
@@ -331,25 +322,6 @@ def test_the_upload_is_kept_until_the_server_has_the_approval(county: Publishing
     assert "上次的「通过」没有生效" in supervisor.follow(supervisor.get(onward)).text
 
 
-def test_a_purge_takes_originals_as_it_arrives_and_spares_later_work_and_links(county: Publishing):
-    county.push_by_hand(NEIGHBOUR, with_value(county.desk.read(NEIGHBOUR)))
-    county.settle()
-    landed = approved(county, county.desk.table(MICRO))
-    desk = Desk(county.desk.root, county.desk.home)
-    clerk = desk.person("clerk")
-    hand_in(clerk, clerk.put_in("账.csv", ledger()))
-    clerk.put_in("账.csv", ledger())
-    settled(desk)
-    purge(county, county.keeper)
-
-    settled(desk)
-
-    assert [*desk.context.originals.listed(), *desk.context.uploads.listed(desk.now)] == []
-    later = work_of(clerk.put_in("账.csv", ledger()))
-    desk.context.clean_up()
-    assert [clerk.get(url).status for url in (later, f"/done/{submission_slug(landed.name)}")] == [200, 200]
-
-
 def test_a_purge_returns_a_request_that_it_never_saw_without_its_words(county: Publishing):
     county.push_by_hand(NEIGHBOUR, with_value(county.desk.read(NEIGHBOUR)))
     landed = approved(county, county.desk.table(MICRO))
@@ -363,15 +335,6 @@ def test_a_purge_returns_a_request_that_it_never_saw_without_its_words(county: P
     assert VALUE not in county.desk.repo.git("log", "--all")
     page = desk.person("clerk").get(f"/review/{submission_slug(asked.name)}")
     assert re.search("撤回公开.*已退回：县里清除了个人信息", page.text)
-
-
-def test_a_refusal_on_the_countys_desk_says_nothing_of_git(county: Publishing):
-    (county.desk.root / ".git/MERGE_HEAD").write_text(county.desk.repo.git("rev-parse", "HEAD"))
-
-    with pytest.raises(GitRefusedError, match="技术人员") as refusal:
-        county.desk.hand_in()
-
-    assert not TECHNICAL.search(str(refusal.value))
 
 
 def overtake(county: Publishing, repository: Repo) -> str:

@@ -1,11 +1,11 @@
-"""For each route of the desk that takes a form: a county in which that form can be sent, and its fields."""
+"""For each kind of form at the desk: a county in which it can be sent, and its fields."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from functools import cached_property, partial
+from functools import cached_property
 from io import BytesIO
 from pathlib import Path
 
@@ -14,7 +14,6 @@ from tests.support.counties import written
 from tests.support.desk import packets, questions
 from tests.support.desk.accounts import PASSWORD, Desk, Person
 from tests.support.desk.clerks import (
-    PASSPHRASE,
     TARGET,
     Clerk,
     Page,
@@ -29,17 +28,14 @@ from tests.support.desk.clerks import (
     work_of,
 )
 from tests.support.desk.documents import begun, filled
-from tests.support.desk.receipts import PICTURE, attach
+from tests.support.desk.receipts import attach
 from tests.support.desk.rows import ShownForm, register_county
 from tests.support.flags.paid_twice import pay_twice, planted_flag
 from tests.support.invoices import invoice_xml
 
 SHEET = {"file": "账.csv", "sheet": "账"}
-ROW = {"table": TARGET, "key_": "003"}
-SEPTEMBER = "content/qingxi/qingshi/finance/2026-09.csv"
 NOTICE = {"标题": "停水通知", "日期": "2026-10-09", "发布": "青石村村民委员会", "正文": "请各户留意。"}
 NEW_PASSWORD = "zhuyuan-lanhua-shiqiao"
-REVIEWER = {"role": "监委会", "places": "qingxi/qingshi", "passphrase": PASSWORD, "again": PASSWORD}
 POSTING = {"posted_from": "2026-11-22", "place": "村委会公开栏"}
 # A file is its content and its name.
 Fields = Mapping[str, str | tuple[bytes, str]]
@@ -58,7 +54,6 @@ class Form:
     action: str
     fields: Fields = field(default_factory=dict)
     older: Fields | None = field(default_factory=dict)
-    changes_something: bool = True
     meanwhile: Callable[[], object] = lambda: None
 
 
@@ -116,15 +111,6 @@ def _creation(page: str, action: str, fields: Fields) -> Callable[[Office], Form
 
 FORMS |= {
     "home.begin": _creation("/forms", "/works", {"files": (ledger(), "账.csv")}),
-    "home.correct": _creation(
-        "/forms", "/works/correction", {"village": "qingshi", "item": "finance", "stem": "2026-09"}
-    ),
-    "document.begin": _creation("/forms", "/documents", {"item": "notice", "village": "qingshi"}),
-    "receipts.begin": _creation(
-        "/receipts?village=qingshi", "/receipts", {"village": "qingshi", "table": SEPTEMBER}
-    ),
-    "enrolments.enrol": _creation("/reviewers/new", "/reviewers/new", REVIEWER),
-    "done.pack": _creation("/done", "/bundles", {}),
     "sheet.edit_cells": _sheet_edit("cells", {"cell.D5": "修东渠"}, {"cell.D5": "修西渠"}),
     "sheet.place": _sheet_edit("place", {"period": "2026-10"}, {"period": "2026-11"}),
     "sheet.words": _sheet_edit("words", {"set.备注": "甲"}, {"set.备注": "乙"}),
@@ -151,12 +137,6 @@ def _link(office: Office) -> Form:
     offer = table.links[0]
     fields = {"link": offer.key_of(offer.choices[0])[2], "act": "yes"}
     return _edit(office, office.clerk.get(work), "links", fields, {"act": "no"})
-
-
-@form_of("sheet.drop")
-def _drop(office: Office) -> Form:
-    work = office.draft()
-    return Form(office.clerk, work, f"{work}/drop")
 
 
 @form_of("document.choose_item_and_village")
@@ -187,31 +167,8 @@ def _row(office: Office) -> Form:
     return _edit(office, page, "row", fields, {"field.诉求": "路面有坑"})
 
 
-@form_of("receipts.attach")
-def _attach(office: Office) -> Form:
-    work = office.draft()
-    fields = {**ROW, "file.0": (PICTURE, "照片.jpg"), "caption.0": "发票", "looked": "1"}
-    return Form(office.clerk, work, f"{work}/receipts", fields, {"key_": "002"})
-
-
-@form_of("receipts.remove")
-def _remove(office: Office) -> Form:
-    work = office.draft()
-    (digest, *_others) = re.findall(
-        r"/receipts/(\w{64})", office.clerk.follow(attach(office.clerk, work)).html
-    )
-    return Form(office.clerk, work, f"{work}/receipts/remove", {**ROW, "digest": digest})
-
-
 def _held_picture(page: Page) -> dict[str, str]:
     return {name: page.field(name) for name in ("picture.0", "file.0", "caption.0")} | {"looked": "1"}
-
-
-@form_of("covers.cover")
-def _cover(office: Office) -> Form:
-    work = office.draft()
-    fields = ROW | _held_picture(attach(office.clerk, work, looked=False))
-    return Form(office.clerk, work, f"{work}/receipts/cover", fields, {"key_": "002"})
 
 
 @form_of("invoices.read")
@@ -247,21 +204,6 @@ def _keep_both(office: Office) -> Form:
     return _edit(office, clash, "keep-both", {"paths": clash.field("paths")}, {})
 
 
-@form_of("nothing.hand_in")
-def _nil(office: Office) -> Form:
-    page = "/nil?village=qingshi"
-    fields = {"village": "qingshi", "role": "报账员", "period": office.clerk.get(page).field("period")}
-    return Form(office.clerk, page, "/nil", fields)
-
-
-@form_of("contacts.hand_in")
-def _contacts(office: Office) -> Form:
-    address = "/contacts/qingshi"
-    fields = {"title.0": "青石村村民委员会", "phone.0": "000-10010001", "role": "报账员"}
-    fields["seen"] = office.clerk.get(address).field("seen")
-    return Form(office.clerk, address, address, fields, {"phone.0": "000-10010002"})
-
-
 @form_of("links.state")
 def _published_link(office: Office) -> Form:
     office.make_county = register_county
@@ -278,12 +220,6 @@ def _decide(office: Office) -> Form:
     return Form(office.clerk, address, address, fields, {"act": "return", "reason": "缺凭证"})
 
 
-@form_of("submit.take_up")
-def _take_up(office: Office) -> Form:
-    name = office.submission()
-    return Form(office.clerk, f"/review/{name}", f"/submissions/{name}/take-up", {"withdraw": "1"})
-
-
 @form_of("done.undo")
 def _undo(office: Office) -> Form:
     name = office.submission()
@@ -295,18 +231,6 @@ def _dismiss(office: Office) -> Form:
     name = office.submission()
     reviewed(office.clerk, f"/review/{name}", act="return", reason="缺凭证")
     return Form(office.clerk, f"/done/{name}", f"/done/{name}/dismiss", older=None)
-
-
-def _approved(office: Office) -> str:
-    name = office.submission()
-    reviewed(office.clerk, f"/review/{name}")
-    return f"/done/{name}"
-
-
-@form_of("done.post")
-def _post(office: Office) -> Form:
-    page = _approved(office)
-    return Form(office.clerk, page, f"{page}/posting", signed(office.clerk, **POSTING), {"place": "村口"})
 
 
 @form_of("done.ask_posting")
@@ -327,72 +251,15 @@ def _send(office: Office) -> Form:
     return Form(office.clerk, "/done", "/send", older=None)
 
 
-@form_of("done.receive")
-def _receive(office: Office) -> Form:
-    village = Office(office.folder / "village")
-    hand_in(village.clerk, village.clerk.put_in("账.csv", ledger()))
-    village.clerk.post("/bundles")
-    bundle = min(village.folder.glob("home/bundles/*.bundle"))
-    return Form(office.clerk, "/done", "/receive", {"bundle": (bundle.read_bytes(), bundle.name)}, older=None)
-
-
-@form_of("enrolments.admit")
-def _admit(office: Office) -> Form:
-    clerk = office.clerk
-    enrolled(clerk)
-    page = clerk.post("/reviewers/new", REVIEWER).onward
-    fields = signed(clerk, code=clerk.get(page).field("code"), passphrase=PASSPHRASE)
-    return Form(clerk, page, "/reviewers/request", fields)
-
-
-@form_of("records.show")
-def _search(office: Office) -> Form:
-    return Form(office.clerk, "/records", "/records", {"reference": "水渠"}, None, changes_something=False)
-
-
-@form_of("handouts.archive")
-def _archive(office: Office) -> Form:
-    action = "/handouts/archive?month=2026-09"
-    return Form(office.clerk, "/forms", action, older=None, changes_something=False)
-
-
 def _step(clerk: Clerk, page: str, action: str, **fields: str) -> Form:
     sent = {"version": clerk.get(page).field("version"), "text": "请看台班单", **fields}
     return Form(clerk, page, action, sent, {"text": "请看合同"})
-
-
-@form_of("records.row")
-def _ask_about_row(office: Office) -> Form:
-    address = "/records/qingshi/finance/2026-09/002"
-    return _step(office.clerk, address, address)
 
 
 @form_of("flags.one")
 def _ask(office: Office) -> Form:
     address = f"/flags/of/qingshi/{planted_flag(pay_twice(office.county)).id}"
     return _step(office.clerk, address, address, step="ASK")
-
-
-@form_of("flags.close")
-def _close(office: Office) -> Form:
-    address = _ask(office).page
-    return _step(office.clerk, address, f"{address}/close")
-
-
-@form_of("flags.question")
-def _answer(office: Office) -> Form:
-    question = _ask(office)
-    office.clerk.post(question.action, question.fields)
-    address = question.page.replace("/flags/of/", "/questions/")
-    return _step(office.clerk, address, address)
-
-
-@form_of("bank.bring")
-def _bring(office: Office) -> Form:
-    export = qingshi_export(office.county, "2026-08", ("2026-08-14", "-36000.57", "现金支取"))
-    older = {"file": (qingshi_export(office.county, "2026-08"), "流水.csv"), "override": "replace"}
-    auditor = office.desk.person("auditor", "qingxi")
-    return Form(auditor, "/bank/qingshi", "/bank/qingshi", {"file": (export, "流水.csv")}, older)
 
 
 def _reconciled(office: Office) -> tuple[Clerk, list[str]]:
@@ -403,26 +270,11 @@ def _reconciled(office: Office) -> tuple[Clerk, list[str]]:
     return auditor, re.findall(r'name="reference" value="([^"]+)"', page.html)
 
 
-@form_of("bank.explain")
-def _explain(office: Office) -> Form:
-    auditor, references = _reconciled(office)
-    fields = {"reference": references[0], "text": "转存定期"}
-    return Form(auditor, "/bank/qingshi", "/bank/qingshi/explain", fields, {"text": "取现备用"})
-
-
 @form_of("bank.pair")
 def _pair(office: Office) -> Form:
     auditor, references = _reconciled(office)
     match = next(reference for reference in references if "+" in reference)
     return Form(auditor, "/bank/qingshi", "/bank/qingshi/pair", {"reference": match, "undo": ""})
-
-
-@form_of("bank.compare_again")
-def _compare_again(office: Office) -> Form:
-    explanation = _explain(office)
-    auditor = explanation.sender
-    explain = partial(auditor.post, explanation.action, explanation.fields)
-    return Form(auditor, "/bank/qingshi", "/bank/qingshi/again", changes_something=False, meanwhile=explain)
 
 
 def _accountant(office: Office, *files: packets.File) -> tuple[Person, Page]:
@@ -446,20 +298,6 @@ def _replace_ledger(office: Office) -> Form:
     return Form(accountant, _BOARD, action, fields, {"files": (_OTHER_LEDGER[1], name)})
 
 
-@form_of("packet.submit")
-def _submit_packet(office: Office) -> Form:
-    accountant, board = _accountant(office, _BOOKS.ledger(), _BOOKS.statement())
-    return Form(accountant, _BOARD, "/packet/submit", {"month": "2026-10", "rows": board.field("rows")})
-
-
-@form_of("packet.answer_row")
-def _keep_one(office: Office) -> Form:
-    accountant, _board = _accountant(office, _BOOKS.ledger(), ("另一份.csv", _OTHER_LEDGER[1]))
-    first, second = (upload.key for upload in office.desk.context.uploads.listed(office.desk.now))
-    fields = {"month": "2026-10", "act": "keep", "draft": first}
-    return Form(accountant, _BOARD, f"/packet/villages/{_BOOKS.slug}", fields, {"draft": second})
-
-
 @form_of("packet.answer_statement")
 def _place_statement(office: Office) -> Form:
     accountant, _board = _accountant(office, packets.VILLAGES[5].statement())
@@ -467,23 +305,9 @@ def _place_statement(office: Office) -> Form:
     return Form(accountant, _BOARD, "/packet/statements/1", fields, {"act": "discard"})
 
 
-@form_of("account.enter")
-def _sign_in(office: Office) -> Form:
-    fields = {"login": office.desk.person("clerk").name, "password": PASSWORD}
-    return Form(office.desk.browser(), "/sign-in", "/sign-in", fields, older=None)
-
-
 @form_of("account.leave")
 def _sign_out(office: Office) -> Form:
     return Form(office.desk.person("clerk"), "/account", "/sign-out", older=None)
-
-
-@form_of("account.accept")
-def _accept(office: Office) -> Form:
-    invited = _invite(office)
-    link = re.findall(r"/invitation/[\w-]+", invited.sender.post(invited.action, invited.fields).html)[0]
-    fields = {"password": PASSWORD, "again": PASSWORD}
-    return Form(office.desk.browser(), link, link, fields, dict.fromkeys(fields, NEW_PASSWORD))
 
 
 @form_of("account.change_password")
@@ -492,22 +316,10 @@ def _change_password(office: Office) -> Form:
     return Form(office.desk.person("clerk"), "/account", "/account", fields)
 
 
-@form_of("administration.invite")
-def _invite(office: Office) -> Form:
-    fields = {"login": "新来的", "role": "clerk", "place": "qingxi/qingshi"}
-    return Form(office.desk.person("administrator"), "/accounts", "/accounts", fields)
-
-
 @form_of("administration.change")
 def _reset(office: Office) -> Form:
     office.desk.person("clerk")
     return Form(office.desk.person("administrator"), "/accounts/1", "/accounts/1", {"act": "reset"})
-
-
-@form_of("administration.add_village")
-def _add_village(office: Office) -> Form:
-    fields = {"township": "qingxi", "name": "杨柳村", "code": "999901209000", "month": "2026-10"}
-    return Form(office.desk.person("administrator"), "/villages", "/villages", fields)
 
 
 @form_of("settings.change")

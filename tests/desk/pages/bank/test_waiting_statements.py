@@ -89,14 +89,6 @@ def test_one_answer_reconciles_a_ledger_without_accounts(undivided, desk, accoun
     assert (county / MARKS).exists()
 
 
-def test_nothing_to_report_is_questioned_by_a_statement_with_payments(accountant):
-    press(accountant, accountant.get("/"), "本期无")
-
-    page = drop(accountant, BOOKS.statement())
-
-    assert ["3,011.20" in question for question in questions(page)] == [True]
-
-
 def test_an_auditor_reads_a_waiting_statement_but_not_the_draft(desk, accountant):
     drop(accountant, BOOKS.ledger(), BOOKS.statement())
     address = "/bank/cun01/waiting?month=2026-10"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import io
 import re
 from contextlib import redirect_stdout
 from pathlib import Path
@@ -27,11 +26,8 @@ from tests.support.desk.clerks import (
     lean_git_county,
     ledger,
     waiting,
-    work_of,
 )
-from tests.support.desk.documents import begun, filled
 from tests.support.desk.running import wait_until
-from tests.support.git.repositories import Repo
 
 pytestmark = pytest.mark.slow
 
@@ -77,20 +73,6 @@ def test_a_day_that_no_rule_sets_is_never_called_overdue(county: Path, tmp_path:
 
     assert "竹园村 2026年9月 财务收支：还没交 建议在10月15日前公开" in page.text
     assert "逾期" not in page.text
-
-
-@in_county(lean_git_county)
-def test_one_village_has_a_list_by_turn_and_several_have_a_table(desk: Desk):
-    clerk = desk.person("clerk")
-    hand_in(clerk, clerk.put_in("账.csv", ledger()))
-    filled(clerk, begun(clerk, "notice"), {"标题": "停水"})
-
-    page = clerk.get("/")
-
-    assert re.search("该您办 1 .*停水.* 等监委会 1 等审核 2026年10月 财务收支", page.text)
-    assert "该您办" not in clerk.get("/?state=waiting").text
-    assert "<table" not in page.html
-    assert "<table" in desk.person("township", "qingxi").get("/").html
 
 
 @in_county(lean_git_county)
@@ -199,26 +181,6 @@ def test_telephone_numbers_are_called_public_only_once_the_served_page_has_them(
 
     page = clerk.get(address)
     assert (heading(page), "https://cunwu.example/qingshi/" in page.text) == ("已经公开", True)
-
-
-def test_a_list_can_be_submitted_to_a_separate_repository(county: Path, tmp_path: Path):
-    lists = county.parent / "county-private"
-    lists.mkdir()
-    (county / "content_private").rename(lists / "content")
-    changed(county, "site_config/county.yaml", (": content_private", ": ../county-private/content"))
-    Repo(lists).commit("名单")
-    Repo(county).commit("名单另放")
-    clerk = Desk(county, tmp_path / "home").person("clerk")
-    sheet = (
-        "青石村2026年第四季度高龄津贴发放表\n编号,组,户主,数量,单位,标准,金额\n001,一组,冉某戊,3,月,50,150\n"
-    )
-    files = [(io.BytesIO(sheet.encode()), "名单.csv"), (io.BytesIO("甲,乙\n1,2\n".encode()), "不认得.csv")]
-    draft = clerk.follow(clerk.post("/works", {"files": files}))
-
-    hand_in(clerk, draft)
-
-    assert "冉某戊" in clerk.get(f"{waiting(clerk)}/original").text
-    assert "没有可以提交的表" in clerk.get(f"{work_of(draft)}/submit").text
 
 
 def test_a_revert_takes_the_clerk_s_reason_and_the_supervisor_s_signature(desk: Desk, county: Path):

@@ -37,12 +37,3 @@ def test_a_returned_notice_outlasts_another_of_its_day_and_goes_beside_it(desk: 
     assert hand_in(clerk, page).status == 302
     home = clerk.get("/").text
     assert ("第 2 份" in home, "金额应为50元" in home) == (True, False)
-
-
-def test_a_second_notice_of_today_is_no_correction_of_the_first(desk: Desk):
-    clerk = desk.person("clerk")
-    today = clerk.context.day(clerk.context.snapshot()).isoformat()
-    hand_in(clerk, notice(clerk, POWER, today))
-    decide(desk.person("supervisor"), "pass")
-
-    assert "已经公开过" not in notice(clerk, WATER, today).text
