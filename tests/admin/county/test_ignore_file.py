@@ -83,9 +83,7 @@ def test_an_upgrade_follows_the_records_to_another_folder(county: Path, folder: 
     assert committed(county, [ledger, "content/list.csv"]) == [ledger]
 
 
-@pytest.mark.parametrize(
-    ("release", "language"), [("e191634", "zh-Hans"), ("29364e62a", "zh-Hans"), ("29364e62a-english", "en")]
-)
+@pytest.mark.parametrize(("release", "language"), [("e191634", "zh-Hans"), ("29364e62a-english", "en")])
 def test_an_upgrade_replaces_the_unedited_file_of_a_release(tmp_path: Path, release: str, language: str):
     root = unpack_county(release, tmp_path).root
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shutil
+import stat
 import subprocess
 from dataclasses import replace
 from datetime import UTC, datetime
@@ -10,7 +11,6 @@ from pathlib import Path
 
 import pytest
 
-from generator.admin.backups.backup_state import read_outcome
 from generator.admin.server.desk_service import DeskPaths
 from generator.desk.accounts.account import AccountError, AccountRole, AccountState
 from generator.desk.hosting.accounts_copy import copy_of, exchange_accounts
@@ -63,6 +63,7 @@ def test_a_restore_brings_back_only_the_lasting_data_of_the_desk(tmp_path_factor
     assert clerk is not None
     session = desk.sessions.begin(clerk, NOW)
     invitation = desk.accounts.invite("审计", AccountRole.AUDITOR, ["."], NOW)
+    leaver = desk.accounts.invite("离任", AccountRole.CLERK, [QINGSHI], NOW).account
     for name in ("keys/qingshi-0a1b", "works/draft"):
         (paths.home / name).parent.mkdir()
         (paths.home / name).write_text(name, "utf-8")
@@ -74,11 +75,15 @@ def test_a_restore_brings_back_only_the_lasting_data_of_the_desk(tmp_path_factor
     lists.git("push", "--quiet", "origin", f"HEAD:refs/heads/{BRANCH}")
     server.git("push", "--quiet", "--no-verify", "origin", f"HEAD:refs/heads/{BRANCH}")
     saved = cunwu("backup", server.store).stdout
+    # Closing an account makes a newer backup, whose accounts count even when the older one is restored.
+    desk.accounts.close(leaver, NOW, clerk)
+    exchange_accounts(paths.gate_command(), paths.home)
     shutil.copy(server.folder / "srv/county-keys/backup", server.secret)
     server.destroy()
     server.install("--desk", "tianbao.test")
 
-    done = server.restore("--log", server.kept)
+    *_earlier, before_closing, _newest = server.snapshots()
+    done = server.restore("--log", server.kept, "--snapshot", before_closing.name)
 
     assert "填报台的账号" in saved
     assert "另有 1 份等待审核的名单" in saved
@@ -88,41 +93,18 @@ def test_a_restore_brings_back_only_the_lasting_data_of_the_desk(tmp_path_factor
     assert not exchange_accounts(paths.gate_command(), paths.home)
     desk = CountyDesk.open(ADDRESS, paths.home)
     assert desk.accounts.authenticate("报账", PASSWORD, "", NOW) == clerk
+    assert desk.accounts.named("离任") == replace(leaver, state=AccountState.CLOSED)
     assert desk.sessions.account_of(session, NOW) is None
     assert desk.accounts.named("admin") is None
     with pytest.raises(AccountError, match="没有这份邀请"):
         desk.accounts.invitation(invitation.token, NOW)
     assert (paths.home / "keys/qingshi-0a1b").read_text("utf-8") == "keys/qingshi-0a1b"
     assert not (paths.home / "works").exists()
+    for name in ("county-private.git", "county-work/county-private", "county-keys"):
+        assert stat.S_IMODE((server.folder / "srv" / name).stat().st_mode) == 0o700, name
     git = ("--git-dir", server.folder / "srv/county-private.git")
     assert lists.git(*git, "show", f"{BRANCH}:{file.relative_to(lists.root)}").strip() == waiting.strip()
     assert lists.git(*git, "log", "--format=%s", BRANCH).split() == ["等待审核", "从备份恢复名单"]
-
-
-def test_an_account_that_was_closed_since_the_restored_backup_stays_closed(tmp_path_factory):
-    server, _lists = server_with_lists(tmp_path_factory)
-    paths = DeskPaths(server.store)
-    accounts = with_clerk(paths.home).accounts
-    clerk = accounts.named("报账")
-    assert clerk is not None
-    exchange_accounts(paths.gate_command(), paths.home)
-    assert cunwu("backup", server.store).returncode == 0
-    nightly = read_outcome(server.store)
-    administrator = accounts.invite("管理", AccountRole.ADMINISTRATOR, ["."], NOW).account
-    exchange_accounts(paths.gate_command(), paths.home)
-    assert read_outcome(server.store) == nightly
-    accounts.close(clerk, NOW, administrator)
-    exchange_accounts(paths.gate_command(), paths.home)
-    shutil.copy(server.folder / "srv/county-keys/backup", server.secret)
-    server.destroy()
-    server.install("--desk", "tianbao.test")
-    *_earlier, before_closing, _newest = server.snapshots()
-
-    assert server.restore("--log", server.kept, "--snapshot", before_closing.name).returncode == 0
-
-    assert exchange_accounts(paths.gate_command(), paths.home)
-    restored = CountyDesk.open(ADDRESS, paths.home).accounts
-    assert restored.named("报账") == replace(clerk, state=AccountState.CLOSED)
 
 
 def test_an_account_can_be_reset_on_a_server_without_backups(tmp_path: Path):

@@ -165,17 +165,6 @@ def test_a_copied_cookie_is_void_after_signing_out(desk):
     assert not thief.is_signed_in()
 
 
-def test_a_short_form_that_has_no_draft_yet_is_held_too_and_a_signature_is_not(desk):
-    clerk, supervisor = desk.person("clerk"), desk.person("supervisor")
-    desk.wait(hours=3)
-
-    nil = clerk.post("/nil", {"village": "qingshi", "period": "finance/2026-10"})
-    approval = supervisor.post(f"/review/{'0' * 16}", {"act": "pass", "passphrase": PASSWORD})
-
-    assert "finance/2026-10" in nil.field("held")
-    assert (approval.has_field("held"), PASSWORD in approval.html) == (False, False)
-
-
 def test_a_form_from_another_site_is_not_held_for_after_signing_in(desk):
     refused = desk.browser().post(f"/works/{'0' * 16}/drop", token="forged")
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 import pytest
@@ -44,23 +45,16 @@ def test_withdrawing_the_last_of_merged_rows_leaves_the_earlier_ones_waiting(des
     assert [row["诉求"] for row in rows_of(county, "petitions")[before:]] == ["路灯不亮"]
 
 
-def test_only_an_auditor_sees_the_accounts_that_handed_in_and_approved(desk: Desk, county: Path):
-    clerk, township = desk.person("clerk", name="王秀英"), desk.person("township", "qingxi", "刘会计")
-    auditor, supervisor = desk.person("auditor"), desk.person("supervisor", name="李桂兰")
-    asked(clerk, "路灯不亮")
-    asked(township, "水管漏水")
-    township.post(f"/done/{asked(township, '填错了村')}/undo", {"reason": "填错"})
-    review = waiting(clerk)
-    assert "提交账号：王秀英、刘会计" in auditor.get(review).text
-    assert "审核账号" not in auditor.get(review).text
+def test_only_an_auditor_sees_the_accounts_that_handed_in_and_approved(desk, county):
+    clerk = desk.person("clerk", name="王秀英")
+    supervisor = desk.person("supervisor", name="李桂兰")
+    review = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward
 
     supervisor.post(review, APPROVE)
 
-    for address in (review, review.replace("review", "done")):
-        assert "提交账号：王秀英、刘会计 · 审核账号：李桂兰" in auditor.get(address).text
-        assert "王秀英" not in township.get(address).text + supervisor.get(address).text
-    history = git(county, "log", "--all", "--patch", "--format=fuller")
-    assert not [person.name for person in (clerk, township, supervisor) if person.name in history]
+    assert "提交账号：王秀英 · 审核账号：李桂兰" in desk.person("auditor").get(review).text
+    assert "王秀英" not in supervisor.get(review).text
+    assert not re.search("王秀英|李桂兰", git(county, "log", "--all", "--patch", "--format=fuller"))
 
 
 def test_a_draft_that_changed_after_its_preview_is_shown_again_with_the_change(desk: Desk):

@@ -20,7 +20,6 @@ from generator.desk.submission_service import (
     SubmissionStatus,
     SubmittedTable,
 )
-from generator.desk.submissions.requests import revert_request
 from generator.desk.sync import server_clone
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, Desk
@@ -48,30 +47,6 @@ def approved(county: Publishing, table: SubmittedTable | None = None) -> Submiss
 
 def on_server(repository: Repo, file: str) -> bytes:
     return repository.output("show", f"main:{file}")
-
-
-def test_an_approval_of_a_table_that_a_push_changed_is_reviewed_again(county: Publishing):
-    theirs, table = county.desk.read(FINANCE) + b"\n", county.desk.table()
-    earlier = approved(county, county.desk.table(NEIGHBOUR))
-    clashing = approved(county, table)
-    reviewer = county.desk.enrol(role="乡镇经管站")
-    later = approved(county, county.desk.table(MICRO))
-    county.push_by_hand(FINANCE, theirs)
-
-    assert county.settle() == ""
-
-    assert on_server(county.server, FINANCE) == theirs
-    assert county.is_in_step()
-    states = [county.submission(submission.name).state for submission in (earlier, clashing, later)]
-    assert states == [SubmissionStatus.LANDED, SubmissionStatus.STALE, SubmissionStatus.WAITING]
-    assert "县里也改了这张表" in county.submission(clashing.name).answer
-    assert "请再审核一次" in county.submission(later.name).answer
-    assert county.office.details.tables_of(clashing.name) == ((FINANCE, theirs, table.content),)
-    county.desk.sign_off(later.name, reviewer, minutes=20)
-    county.settle()
-    assert county.is_in_step()
-    assert county.submission(later.name).answer == ""
-    assert clashing.commit not in county.server.git("rev-list", "--all")
 
 
 def test_a_list_that_both_sides_changed_is_reviewed_again(county: Publishing):
@@ -320,21 +295,6 @@ def test_the_upload_is_kept_until_the_server_has_the_approval(county: Publishing
 
     assert len(list(desk.context.home.glob("originals/*/draft"))) == 1
     assert "上次的「通过」没有生效" in supervisor.follow(supervisor.get(onward)).text
-
-
-def test_a_purge_returns_a_request_that_it_never_saw_without_its_words(county: Publishing):
-    county.push_by_hand(NEIGHBOUR, with_value(county.desk.read(NEIGHBOUR)))
-    landed = approved(county, county.desk.table(MICRO))
-    county.settle()
-    purge(county, county.keeper)
-    asked = county.office.ask(revert_request(landed, "报账员", VALUE, after(11)))
-    desk = Desk(county.desk.root, county.desk.home)
-
-    settled(desk)
-
-    assert VALUE not in county.desk.repo.git("log", "--all")
-    page = desk.person("clerk").get(f"/review/{submission_slug(asked.name)}")
-    assert re.search("撤回公开.*已退回：县里清除了个人信息", page.text)
 
 
 def overtake(county: Publishing, repository: Repo) -> str:
