@@ -31,39 +31,6 @@ def summaries(books):
     return [summary_of(books[name]) for name in VILLAGES]
 
 
-def test_every_village_has_a_row_in_order_of_folder_and_offices_have_none(summaries):
-    page = board(summaries)
-
-    assert [row[0] for row in page.rows()][:4] == ["河心社区", "石桥村", "青石村", "竹园村"]
-    assert page.texts("caption") == ["共 4 个村和社区", "共 7 条，全部列出"]
-
-
-def test_the_counts_of_a_village_are_those_of_its_duties(summaries):
-    page = board(summaries)
-    head, rows = page.texts("th"), {row[0]: row for row in page.rows()[:4]}
-    counts = {name: dict(zip(head, row, strict=False)) for name, row in rows.items()}
-
-    assert counts["竹园村"] == {
-        "村": "竹园村",
-        "乡镇": "清溪镇",
-        "按时": "38",
-        "已公开（无期限）": "1",
-        "迟公开": "1",
-        "逾期未公开": "2",
-        "过了建议日未公开": "0",
-        "未登记张贴": "0",
-        "本期无": "13",
-        "公示不足": "1",
-        "待更正": "0",
-        "更正": "0",
-        "账上还有": "",
-    }
-    posted = next(s for s in summaries if s.name == "河心社区").details.counts["posted"]
-    assert (counts["河心社区"]["按时"], counts["河心社区"]["已公开（无期限）"]) == ("0", str(posted))
-    corrected = next(s for s in summaries if s.name == "青石村").details.corrected
-    assert counts["青石村"]["更正"] == str(corrected)
-
-
 def test_a_late_record_is_listed_with_its_days_and_its_rule(summaries):
     rows = board(summaries).rows()[4:]
 

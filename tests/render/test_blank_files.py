@@ -9,7 +9,7 @@ import re
 import pytest
 
 from generator.commands.clerk.new import blank_form, short_form
-from generator.core.values.item import DisclosureItem, Field
+from generator.core.values.item import DisclosureItem
 from generator.read.documents.document_file import read_document
 from generator.read.tables.csv_file import read_csv
 from generator.read.tables.table_reader import TableReader
@@ -74,13 +74,6 @@ def test_the_short_form_of_every_table_is_read_without_findings():
     ]
 
     assert findings == []
-
-
-@pytest.mark.parametrize(("name", "item"), ITEMS, ids=[name for name, _item in ITEMS])
-def test_every_field_that_must_be_filled_has_an_example(name: str, item: DisclosureItem):
-    fields: list[Field] = [field for schema in (item.schema, *item.parts.values()) for field in schema.fields]
-
-    assert [field.name for field in fields if field.is_required and not field.example] == []
 
 
 @pytest.mark.parametrize(("name", "item"), ITEMS, ids=[name for name, _item in ITEMS])

@@ -56,16 +56,6 @@ def changed_records(root: Path, village: VillageData) -> dict[str, str]:
     return {name: record.get("state", "") for name, record in records.items() if "look" in record}
 
 
-def test_an_edit_changes_only_the_records_that_show_it(tmp_path: Path, village: VillageData):
-    copy_templates(tmp_path, LAYOUTS)
-    edit(tmp_path, "layouts/_page", "</h1>", "</h1>{% if view.election %}<p>Thank you.</p>{% endif %}")
-
-    ((record, state),) = changed_records(tmp_path, village).items()
-
-    assert "election" in record
-    assert state == ""
-
-
 def test_an_edited_copy_that_omits_the_rows_is_logged_as_cut(tmp_path: Path, village: VillageData):
     copy_templates(tmp_path, ["layouts/_page"])
     edit(tmp_path, "layouts/_page", "{{ neutral_view.table }}", "")

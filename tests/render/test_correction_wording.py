@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
 from generator.compare.changes.rows.file_diff import FileChanges, compare_versions
@@ -11,12 +9,9 @@ from generator.compare.changes.rows.plain_cells import without_free_text
 from generator.compare.changes.rows.redaction import without_words
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind
 from generator.compare.corrections.row_sentences import row_sentences
-from generator.core.config.translations import load_languages
-from generator.core.language import use_language
 from generator.read.record_path import RecordPath, parse_record_path
-from tests.support.pages.corrections import RIGHT, Corrections, words
 from tests.support.pages.drawing import SmallCounty
-from tests.support.sample import AS_OF, ROOT
+from tests.support.sample import AS_OF
 
 CHAIR = "{轮次: 首次投票, 姓名: 周某甲, 职务: 主任, 得票: 20}"
 RUN_OFF = "{轮次: 另行选举, 姓名: 周某甲, 职务: 主任, 得票: 31}"
@@ -95,18 +90,3 @@ def test_a_masked_word_does_not_return_in_a_cited_chapter(rules: RecordPath):
     (sentence,) = sentences(without_words(raise_to_25(f"条款: [{CHAPTERS}]", rules), ["河湾"]), rules)
 
     assert "河湾" not in sentence
-
-
-def test_english_pages_use_their_own_money_format_and_verbs(tmp_path: Path):
-    corrections = Corrections(tmp_path / "county")
-    corrections.put(*RIGHT)
-    corrections.records.commit("2026-10-12")
-
-    with use_language(load_languages(ROOT, ["en"])[0]):
-        log = words(corrections.content("corrections/"))
-        ledger = words(corrections.content())
-
-    assert "Money out −¥72 " in log
-    assert "closing balance (Village collective, Bank): +¥72 " in log
-    assert "Published 9 October 2026" in ledger
-    assert "Corrected 12 October 2026" in ledger

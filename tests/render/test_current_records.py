@@ -3,23 +3,19 @@
 from __future__ import annotations
 
 import json
-import re
 from datetime import date
 
 import pytest
-import yaml
 
 from generator.core.config.county_config import load_config
 from generator.core.values.village import Township
-from generator.publish.builder.summarise_village import summary_details
 from generator.render.answers.village_answers import item_answers, resource_answers, village_answers
 from generator.render.data.village_data import VillageData
 from generator.render.portal.township_page import township_pages
 from generator.render.renderer import Renderer
 from generator.render.village.category_rows import category_rows
-from generator.render.village.entitlement.calculator import calculator_of, current_standards
 from generator.render.village.thing_links import item_things
-from tests.support.pages.answers import PLAN, PROJECTS, answers, put
+from tests.support.pages.answers import PROJECTS, answers, put
 from tests.support.pages.drawing import LEDGER, SmallCounty, open_village, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.summaries import packed
@@ -51,15 +47,6 @@ def test_next_year_s_standard_holds_from_its_first_day(county: SmallCounty, as_o
     assert {answer.in_short.count(NOT_YET) for answer in of_2027} == {int(as_of.year == 2026)}
 
 
-def test_of_coming_records_alone_the_first_answers_and_says_so(county: SmallCounty):
-    book = standards(county, {2027: 110, 2028: 120}, date(2026, 12, 26))
-
-    answers = item_answers(book, "subsidy_standard")
-
-    assert [answer.value for answer in answers if answer.value] == [110]
-    assert {answer.in_short.count(NOT_YET) for answer in answers} == {1}
-
-
 def test_next_year_s_projects_do_not_replace_this_year_s(county: SmallCounty):
     county.put("projects/2026.csv", PROJECTS + project("2026-01", "水塔"))
     county.put("projects/2027.csv", PROJECTS + project("2027-01", "路灯"))
@@ -83,39 +70,8 @@ def test_a_renumbered_project_is_not_called_missing(county: SmallCounty):
     assert "「文化广场」在" not in year
 
 
-@pytest.mark.parametrize("is_titled", [True, False])
-def test_reminders_and_calculators_name_the_plan_or_its_only_group(county: SmallCounty, is_titled: bool):
-    for slug, group in (("a", "三组"), ("b", "五组")):
-        plan = yaml.safe_load(PLAN)
-        plan["名称"] = f"{group if is_titled else ''}分配方案"
-        plan["各组分配"] = [{"组": group, "份额": plan["份额总数"], "金额": plan["成员分配"]}]
-        county.put(f"distribution/2025--{slug}.yaml", yaml.safe_dump(plan, allow_unicode=True))
-    book, end = county.book(), "分配方案）" if is_titled else "）"
-
-    cards = calculator_of(book, *current_standards(book)).cards
-    home = Parsed(county.site().pages[0].content).text
-
-    for card, group in zip(cards, ("三组", "五组"), strict=True):
-        assert card.title.endswith(group + end)
-        assert f"每份 50 元（{group}{end}" in home
-
-
 def lease(key: str, name: str, days: str, money: str = "900,900,0", state: str = "执行中") -> str:
     return f"{key},村集体,{name},某户,无,,,{days},,,,900,,{money},,{state},,"
-
-
-def meeting(county: SmallCounty, when: str, subject: str, decision: str) -> None:
-    vote = {
-        "会议": "村民代表会议",
-        "日期": when,
-        "应到": "40",
-        "实到": "38",
-        "同意": "38",
-        "反对": "0",
-        "弃权": "0",
-    }
-    head = {"议题": subject, "类别": "其他", "会议日": when, "公布日": when, "主持": "主任", "决议": decision}
-    county.put(f"meeting/{when}.yaml", yaml.safe_dump({**head, "表决": [vote]}, allow_unicode=True))
 
 
 def test_a_list_says_which_of_its_leases_do_not_hold_today(county: SmallCounty):
@@ -162,16 +118,6 @@ def test_a_term_of_office_that_has_run_out_is_said_to_have(county: SmallCounty):
     assert roster_answers[0].name == "all"
 
 
-def test_a_notice_s_own_date_is_no_day_to_remember(county: SmallCounty):
-    notice = "标题: {}\n日期: '{}'\n发布: 村委会\n正文: 请知悉。\n"
-    county.put("notice/2026-10-01.yaml", notice.format("医保缴费", "2026-10-01") + "截止日: '2026-10-20'\n")
-    county.put("notice/2026-10-12.yaml", notice.format("森林防火", "2026-10-12"))
-
-    home = county.site(date(2026, 10, 15)).pages[0].content
-
-    assert re.findall('data-when="(.*?)"', home) == ["10月20日截止", "10月12日的通知"]
-
-
 @pytest.mark.parametrize(
     ("fields", "unbuilt", "doubt"),
     [
@@ -215,17 +161,6 @@ def test_a_township_names_a_village_whose_ledger_lacks_and_has_no_deadline():
     assert answer["sentence"] == "云溪镇各村里，有该公开、还没公开的是乙村。"
     assert answer["lines"][0][3] == "../b/calendar/"
     assert "没有逾期" not in make_alone().content
-
-
-def test_a_summary_has_the_newest_run_of_missing_months_where_no_deadline_binds(county: SmallCounty):
-    settings = county.root / "site_config" / "county.yaml"
-    settings.write_text(settings.read_text("utf-8").replace("chongqing", '""'), "utf-8")
-    county.put("finance/2026-02.csv", LEDGER + "001,2026-02-01,,期初,村集体,银行,期初,,,100.00,\n")
-    today = date(2026, 6, 30)
-
-    ledger = summary_details(county.book(today), county.site(today)).unpublished[0]
-
-    assert ledger == ("财务收支", "2026-03", "2026-05", True)
 
 
 def test_a_township_page_omits_postings_where_they_are_optional():

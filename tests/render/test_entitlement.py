@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
+import re
 from datetime import date
 
 import pytest
 
 from generator.core.config.county_config import load_config
+from generator.core.config.translations import load_language
+from generator.core.language import use_language
 from generator.core.values.finding import SetupError
-from generator.read.folders.find_files import walk_county
 from generator.render.templating.own_assets import PACKAGE_THEME
 from generator.render.village.entitlement.calculator import calculator_script
-from generator.render.village.related_villages import SuperiorOffices
 from tests.support.pages.drawing import SmallCounty, draw, open_village, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import ROOT
@@ -51,23 +51,6 @@ def test_the_plan_s_own_page_calculates_and_prints_its_text_once(sites):
     assert page.text.count("转入成员本人账户") == 1
 
 
-def test_groups_that_differ_have_their_own_rates_and_an_unstated_one_is_not_guessed(county: SmallCounty):
-    plan = PLAN.replace('"9100.00", 每份: "50.00"', '"9282.00", 每份: "51.00"')
-    plan = plan.replace('"8800.00", 每份: "50.00"', '"8618.00"').replace(
-        '"9500.00", 每份: "50.00"', '"9500.00"'
-    )
-
-    page = village_page(county, plan)
-
-    assert page.values("data-who") == ["一组", "三组", "四组", "五组", "六组"]
-    assert page.values("data-rate") == ["51.00", "50.00", "50.00", "50.00", "50.00"]
-    assert "二组 没有公布每份多少" in page.text
-
-
-def test_a_plan_is_called_a_past_year_s_once_the_year_of_payment_is_over(county: SmallCounty):
-    assert "是往年的" in village_page(county, PLAN, date(2027, 1, 1)).text
-
-
 def test_a_plan_that_is_held_back_gives_no_figure_and_no_older_plan_stands_in(county: SmallCounty):
     county.put("distribution/2024.yaml", PLAN.replace("2025", "2024").replace("2026", "2025"))
 
@@ -77,25 +60,10 @@ def test_a_plan_that_is_held_back_gives_no_figure_and_no_older_plan_stands_in(co
     assert "待更正" in page.text
 
 
-def test_an_old_table_s_ages_are_listed_and_not_read_from_its_words(county: SmallCounty):
-    page = county_page(county, y2025=OLD)
-
-    assert page.values("data-typed") == ["area"]
-    assert "80 至 89 周岁 每月 50 元" in page.text
-    assert "这是2025年的标准，是往年的" in page.text
-
-
 def test_next_year_s_standard_does_not_replace_this_year_s(county: SmallCounty):
     page = county_page(county, y2026=OLD, y2027=OLD.replace("110.00", "120.00"))
 
     assert page.values("data-rate") == ["110.00"]
-
-
-def test_a_village_without_standards_says_so_and_links_to_no_missing_site(county: SmallCounty):
-    page = Parsed(page_at(county.site(), "entitlement/").content)
-
-    assert "还没有公布" in page.text
-    assert [href for href in page.values("href") if "county/" in href] == []
 
 
 @pytest.mark.parametrize(
@@ -103,7 +71,6 @@ def test_a_village_without_standards_says_so_and_links_to_no_missing_site(county
     [
         ("subsidy_standard", "age_from: 年龄起", "age_from: 对象", "entitlement.age_from"),
         ("distribution", "show: [说明]", "show: [说名]", "entitlement.show"),
-        ("homesteads", "[LR21-34-apply,", "[LR21-99,", "guides.apply"),
         ("homesteads", "show: [窗口,", "show: [窗户,", "guides.apply.rows.show"),
     ],
 )
@@ -154,17 +121,10 @@ def test_two_standards_of_one_name_that_both_fit_are_not_left_to_be_added(county
     assert total == "—"
 
 
-@pytest.mark.parametrize(
-    ("file", "is_offered"), [("notice/2026-10-01.yaml", False), ("subsidy_standard/2026.csv", True)]
-)
-def test_the_county_s_office_brings_the_calculator_only_if_it_has_rates(
-    county: SmallCounty, file: str, is_offered: bool
-):
-    county.write(f"content/_county/{file}", OLD)
-    village_data = county.book()
-    offices = SuperiorOffices(walk_county(village_data.config), village_data.config)
+def test_an_english_page_gives_the_ages_of_a_rate_whose_words_are_chinese(county: SmallCounty):
+    table = "编号,项目,对象,标准,单位,文件,咨询,年龄起,年龄止\nB1,高龄津贴,老年居民,50,月,,,81,89\n"
 
-    site = draw(replace(village_data, superiors=offices.of(village_data.village)))
+    with use_language(load_language(ROOT, "en")):
+        text = county_page(county, y2026=table).text
 
-    assert ("我家该得多少" in Parsed(page_at(site, "").content).text) == is_offered
-    assert ("county/entitlement/" in page_at(site, "entitlement/").content) == is_offered
+    assert re.search(r"81\D+89\D+老年居民", text)

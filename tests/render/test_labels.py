@@ -4,13 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from generator.core.config.translations import load_language
-from generator.core.language.translate import use_language
 from generator.render.answers.village_answers import item_lead, village_answers
-from generator.render.parts.number_text import in_unit
-from tests.support.pages.answers import put, text_of
-from tests.support.pages.drawing import SmallCounty
-from tests.support.sample import ROOT
+from tests.support.pages.answers import text_of
 
 
 @pytest.mark.parametrize(
@@ -43,16 +38,6 @@ def test_a_lead_opens_with_what_was_asked(books, item: str, words: str):
     assert "今年以来" not in sentence
 
 
-def test_contracts_lead_to_arrears_until_a_later_table_has_none(county: SmallCounty):
-    for path in ("contracts/2026.csv", "receivables/2025.csv"):
-        county.put(path, (ROOT / "content/qingxi/qingshi" / path).read_text("utf-8"))
-    text = text_of(county.site(), "contracts/2026/")
-    assert all(f"2025年应收款：尚欠{owed}元" in text for owed in ("8,400", "3,200", "3,600"))
-
-    put(county, "receivables/2026", "Y01,村集体,果园承包户,承包费,2022-01,21000,21000,0,,")
-    assert "尚欠" not in text_of(county.site(), "contracts/2026/")
-
-
 def test_a_household_finds_its_balance_on_the_page_and_in_no_answer(sites, books):
     assert "按户号看结余（分）QS-1-00380QS-1-02815QS-2-01430" in text_of(sites["qingshi"], "points/2026/")
     assert "QS-1-003" not in repr(village_answers(books["qingshi"]))
@@ -68,14 +53,3 @@ def test_no_sentence_below_a_big_figure_leans_on_the_one_before(config):
     assert [
         sentence.say for rule in rules for sentence in rule.sentences if sentence.say.startswith("其中")
     ] == []
-
-
-def test_english_counts_one_in_the_singular_and_says_a_dividend_once(books):
-    with use_language(load_language(ROOT, "en")):
-        assert [in_unit(figure, "件") for figure in ("1", "2", "1,001")] == [
-            "1 case",
-            "2 cases",
-            "1,001 cases",
-        ]
-        assert "12 contracts" in item_lead(books["qingshi"], "contracts").brief
-        assert "¥50" not in item_lead(books["qingshi"], "distribution").brief

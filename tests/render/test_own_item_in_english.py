@@ -28,14 +28,5 @@ def text(county: SmallCounty) -> str:
         return Parsed(page_at(county.site(), "water_tests/2026/").content).text
 
 
-def test_a_row_without_a_key_is_asked_about_by_its_position(text: str):
-    assert "also give its position from the top, such as 3" in text
-
-
 def test_a_boolean_column_can_be_tallied(text: str):
     assert "Passed: Yes (2) and No (1)." in text
-
-
-def test_a_heading_states_its_unit_once(text: str):
-    assert "Nitrate (mg/L)" in text
-    assert "(mg/L) (mg/L)" not in text

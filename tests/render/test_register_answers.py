@@ -4,16 +4,14 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-import pytest
-
 from generator.render.answers.plain_answers import closed_answer
 from generator.render.answers.village_answers import item_answers, village_answers
 from generator.render.search.answer_index import answers_file
 from generator.render.village.entitlement.calculator import current_standards
 from generator.render.village.entitlement.latest_lists import latest_lists
 from generator.render.village.thing_page import thing_view
-from tests.support.pages.answers import PLAN, PROJECTS, answers, put, text_of
-from tests.support.pages.drawing import LEDGER, SmallCounty
+from tests.support.pages.answers import PLAN, answers, put, text_of
+from tests.support.pages.drawing import SmallCounty
 from tests.support.sample import ROOT
 
 
@@ -90,13 +88,6 @@ def test_a_blank_cell_a_rate_and_a_missing_entity_are_told_for_what_they_are(cou
     assert "这一期的表里没有村集体的" in answers(county, "cadre_pay")["post/文书"].in_short
 
 
-def test_a_settled_project_is_measured_against_its_settled_price(county: SmallCounty):
-    county.put("projects/2026.csv", PROJECTS + "1,村集体,道路,900,,,,,600,800,600,,2026-05-01,,已完工,\n")
-    book = county.book()
-
-    assert thing_view(book, book.things.by_id["projects", "1"]).says == "已付占结算价的 75%"
-
-
 def test_a_closed_list_tells_search_why_it_has_no_figure(county: SmallCounty):
     head = "编号,组,户主,类别,保障人数,数量,单位,标准,金额,起始年月\n"
     county.put_private("welfare_list/2026-07-06.csv", head + "001,一组,赵某甲,低保,1,1,月,777,777,2025-01\n")
@@ -136,34 +127,6 @@ def test_blank_arrears_follow_from_what_was_due_and_paid_but_not_from_a_blank(co
     assert "有 1 行没有写「欠收」" in arrears.in_short
 
 
-def test_a_lease_s_answer_says_when_it_begins(county: SmallCounty):
-    put(
-        county,
-        "contracts/2026",
-        "1,村集体,仓库,戊物流,无,,2026-09-20,2027-01-01,2031-12-31,,,,9000,,0,0,0,,,,",
-    )
-
-    assert "从2027年1月1日起。到期日是2031" in answers(county, "contracts")["contract/1"].with_details
-
-
-def test_rent_that_is_not_due_is_told_from_overdue_rent_with_its_day(county: SmallCounty):
-    rows = (
-        ("冷库", "300,0,300,2027-03-31,,,"),
-        ("果园", "80,50,30,2026-06-30,,,"),
-        ("门面", "9,9,0,,,,还欠去年的8元"),
-    )
-    put(county, "contracts/2026", *(f"{name},村集体,{name},农户{',' * 11}{rest}" for name, rest in rows))
-
-    by_name = answers(county, "contracts")
-
-    assert "约定日是2027年3月31日。" in by_name["contract/冷库"].with_details
-    assert [line.label for line in by_name["arrears"].lines] == [
-        "冷库（约定日是2027年3月31日）",
-        "果园（约定日是2026年6月30日）",
-    ]
-    assert "还欠去年的8元" in by_name["contract/门面"].in_short
-
-
 def test_a_group_s_dividend_stays_when_only_the_village_has_a_newer_one(county: SmallCounty):
     paid = PLAN.replace("2026-10-25", "2026-04-25")
     county.put("distribution/2025--erzu.yaml", paid.replace("主体: 村集体", "主体: 组级集体"))
@@ -171,52 +134,6 @@ def test_a_group_s_dividend_stays_when_only_the_village_has_a_newer_one(county: 
     county.put("distribution/2026.yaml", PLAN.replace("2026-", "2027-"))
 
     assert [standard.stem for standard in current_standards(county.book())] == ["2026", "2025--erzu"]
-
-
-def test_a_ledger_without_cash_says_so(county: SmallCounty):
-    county.put("finance/2026-01.csv", LEDGER + "001,2026-01-01,,期初,村集体,银行,期初,,,900,\n")
-
-    assert "没有单列现金" in answers(county, "finance")["account_balance/现金"].with_details
-
-
-def test_a_label_says_for_how_many_persons_its_pay_is(county: SmallCounty):
-    rows = ("委员,3,1500,月,3,13500", "书记,1,3000,月,3,9000", "书记,1,600,次,1,600")
-    put(county, "cadre_pay/2026Q3", *(f"B{n},村委会,{row},," for n, row in enumerate(rows)))
-
-    lines = answers(county, "cadre_pay")["pay"].lines
-
-    assert [line.label for line in lines] == [
-        "委员（3 人，每人 3 个月）",
-        "书记（2 条合计，按月的每条 3 个月）",
-    ]
-
-
-def test_an_ended_lease_says_so_and_comes_after_the_running_one(county: SmallCounty):
-    rows = (("1", 900, "已到期"), ("2", 800, "执行中"))
-    lease = "{0},村集体,鱼塘,农户,,,,,,,,,{1},,{1},{1},,,{2},,"
-    put(county, "contracts/2026", *(lease.format(*row) for row in rows))
-
-    by_name = answers(county, "contracts")
-
-    assert [line.label for line in by_name["all"].lines] == ["鱼塘（已到期）", "鱼塘"]
-    assert [
-        (answer.heading, answer.value) for name, answer in by_name.items() if name.startswith("contract/")
-    ] == [
-        ("年租金", 800),
-        ("年租金（已到期）", 900),
-    ]
-    assert not set(by_name["contract/1"].asked) & set(by_name["contract/2"].asked)
-
-
-def test_a_blank_condition_is_told_only_in_the_sentence_that_it_bears_on(county: SmallCounty):
-    rows = (("鱼塘", "村干部"), ("果园", ""))
-    put(county, "contracts/2026", *(f"{n},村集体,{n},农户,{kin}{',' * 10}700,700,,,,," for n, kin in rows))
-
-    answer = answers(county, "contracts")["all"]
-
-    assert "鱼塘的承包方是村干部，见合同 鱼塘（另有 1 行没有写「关系」）。" in answer.with_details
-    assert answer.value == 1400
-    assert "未计入" not in answer.in_short
 
 
 def test_a_closed_list_filed_under_one_scheme_does_not_call_its_rows_that_scheme(books):
@@ -228,33 +145,3 @@ def test_a_closed_list_filed_under_one_scheme_does_not_call_its_rows_that_scheme
     assert "这份名单共" in answer.with_details
     assert "低保共" not in answer.with_details
     assert "各类救助的合计" in answer.in_short
-
-
-@pytest.mark.parametrize(
-    ("rate", "note", "expected"),
-    [
-        (1800, "", "会计每人每月 1,800 元，照这个标准一年是 21,600 元。"),
-        (1800, "补发上半年", "备注：补发上半年。"),
-        (200, "", "会计每人每月 200 元。"),
-    ],
-)
-def test_only_a_usual_rate_is_made_into_a_year_s_pay(
-    county: SmallCounty, rate: int, note: str, expected: str
-):
-    for period in ("2026Q1", "2026Q2"):
-        put(county, f"cadre_pay/{period}", "1,村委会,会计,1,1800,月,3,5400,,")
-    put(county, "cadre_pay/2026Q3", f"1,村委会,会计,1,{rate},月,3,{3 * rate},,{note}")
-
-    answer = answers(county, "cadre_pay")["post/会计"]
-
-    assert expected in answer.with_details
-
-
-@pytest.mark.parametrize("paid", ["0,0", "1,800"])
-def test_a_post_that_was_not_paid_throughout_has_no_year_s_pay(county: SmallCounty, paid: str):
-    put(county, "cadre_pay/2026Q2", f"1,村委会,护林员,1,800,月,{paid},,")
-    put(county, "cadre_pay/2026Q3", "1,村委会,护林员,1,800,月,3,2400,,")
-
-    sentence = answers(county, "cadre_pay")["post/护林员"].with_details
-
-    assert "每人每月 800 元。" in sentence

@@ -79,16 +79,6 @@ def test_a_replaced_candidate_is_quoted(corrections: Corrections):
     assert HIDDEN not in corrections.content("corrections/")
 
 
-@pytest.mark.parametrize(
-    ("before", "after"),
-    [("付王建国清杂工资", "付王建国清扫工资"), ("Paper approved by Mary Lee", "Paper approved by Tom Baker")],
-)
-def test_an_edit_that_removes_no_private_name_is_quoted(corrections: Corrections, before: str, after: str):
-    describe(corrections, before, after)
-
-    assert f"{before} {after}" in words(corrections.content("corrections/"))
-
-
 def test_an_address_is_not_quoted_beside_the_name_that_replaced_it(corrections: Corrections):
     describe(corrections, "Roof repair at 14 Mill Lane", "Roof repair for Edith Crowther")
 

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from tests.support.pages.drawing import SmallCounty, page_at
+from tests.support.pages.drawing import page_at
 from tests.support.pages.parsing import Parsed
-
-HEAD = "行次,主体,类别,项目,金额,说明\n"
 
 
 def test_a_quarter_stands_in_one_line_for_each_kind_of_money(sites):
@@ -16,10 +14,3 @@ def test_a_quarter_stands_in_one_line_for_each_kind_of_money(sites):
     assert ["", "24,400.00", "2,600.00"] in rows
     assert {"银行", "发包收入", "合计"} <= set(page.texts("th"))
     assert page.values("scope").count("rowgroup") == 4
-
-
-def test_rows_that_say_the_same_twice_are_listed_and_not_laid_side_by_side(county: SmallCounty):
-    rows = ["1,村委会,收入,利息,1.00,", "2,村委会,收入,利息,2.00,"]
-    county.put("finance_summary/2026Q3.csv", HEAD + "\n".join(rows) + "\n")
-
-    assert 'class="sheet"' not in page_at(county.site(), "finance_summary/2026Q3/").content

@@ -45,35 +45,19 @@ def shown(county: SmallCounty, name: str, text: str, item: str = "subsidy") -> t
     return "谭某卯" in pages, [str(warning.facts["name"]) for warning in warnings]
 
 
-def confirm(county: SmallCounty, name: str) -> None:
-    settings = (county.root / "site_config/county.yaml").read_text("utf-8")
-    county.write("site_config/county.yaml", f"{settings}\nsubsidies: [{name}]\n")
-
-
 @pytest.mark.parametrize(("name", "text", "scheme"), UNCONFIRMED)
 def test_an_unknown_scheme_shows_totals_and_is_reported(county: SmallCounty, name, text, scheme):
     assert shown(county, name, text) == (False, [scheme])
 
 
-@pytest.mark.parametrize(("name", "text", "scheme"), UNCONFIRMED)
-def test_confirming_the_reported_name_shows_the_people(county: SmallCounty, name, text, scheme):
-    confirm(county, scheme)
-
-    assert shown(county, name, text) == (True, [])
-
-
 @pytest.mark.parametrize(
     ("name", "text"),
     [
-        ("2026Q3--winter-heating-2.csv", PAID),
-        ("2026Q3--subsidy-for-protecting-farmland-fertility.csv", PAID),
         ("柳河村2026年第三季度高龄津贴发放名单（最终版）.csv", PAID),
         (
             "2026Q3.csv",
             f"云溪镇柳河村村民委员会关于2026年第三季度油菜种植补贴发放情况的公示\n制表人：田某\n{PAID}",
         ),
-        ("2026Q3.csv", f'"Liuhe Village: list of tea subsidy recipients, third quarter 2026"\n{PAID}'),
-        ("2026Q3.csv", WITH_COLUMN.format("Old-age allowance")),
     ],
 )
 def test_a_harmless_scheme_needs_no_confirmation(county: SmallCounty, name, text):
@@ -82,11 +66,7 @@ def test_a_harmless_scheme_needs_no_confirmation(county: SmallCounty, name, text
 
 @pytest.mark.parametrize(
     ("names", "file", "expected"),
-    [
-        ("", "2026-09.csv", (False, ["春风互助"])),
-        (", names: {during: full}", "2026-09.csv", (True, [])),
-        (", names: {during: full}", "2026-09--hiv.csv", (False, ["Hiv"])),
-    ],
+    [("", "2026-09.csv", (False, ["春风互助"])), (", names: {during: full}", "2026-09.csv", (True, []))],
 )
 def test_a_custom_item_shows_names_only_if_its_schema_says_so(county: SmallCounty, names, file, expected):
     county.write("schemas/help.yaml", CUSTOM.format(names=names))

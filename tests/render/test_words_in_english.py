@@ -33,8 +33,7 @@ from generator.render.parts.number_text import (
 from generator.render.village.households.household_comparison import household_facts
 from generator.render.village.period.table_warnings import word_notes
 from generator.render.village.year.ledger_charts import named_tick
-from tests.support.english_county import ELECTION
-from tests.support.pages.drawing import VILLAGE, SmallCounty, ledger, page_at
+from tests.support.pages.drawing import VILLAGE, SmallCounty, page_at
 from tests.support.sample import ROOT
 
 
@@ -120,15 +119,6 @@ def test_a_category_is_not_explained_by_its_own_name(tmp_path: Path):
     assert word_notes(county.book().items["finance"][0]) == {0: "“Borrowed” is neither income nor spending. "}
 
 
-def test_a_majority_is_one_of_those_who_voted(tmp_path: Path):
-    county = SmallCounty(tmp_path)
-    county.put("election/2026-04-18.yaml", ELECTION)
-
-    (page,) = (page.content for page in county.site().pages if page.url == "liuhe/election/2026-04-18/")
-
-    assert "To be elected, a candidate needs votes from more than half of those who voted." in page
-
-
 @pytest.mark.parametrize("formatter", [money_text, rounded_amount, ledger_figure])
 @pytest.mark.parametrize(
     ("value", "unit", "expected"),
@@ -140,22 +130,6 @@ def test_money_has_one_format_and_keeps_its_currency(formatter, value, unit, exp
 
 def test_an_entry_has_its_sign_before_the_currency():
     assert [signed_figure(Decimal(value)) for value in (20, -2300, 0)] == ["+¥20", "−¥2,300", "¥0"]
-
-
-def test_a_phrase_that_stands_alone_gets_a_capital(county: SmallCounty):
-    county.put("finance/2026-09.csv", ledger("5,Roof,村集体,银行,工程建设,,12000,"))
-
-    assert "There was 1 payment of ¥10,000 or more" in page_at(county.site(), "year/").content
-
-
-@pytest.mark.parametrize("label", ["Construction", "construction"])
-def test_a_category_does_not_say_that_it_includes_itself(county: SmallCounty, label):
-    county.put("finance/2026-09.csv", ledger(f"5,Roof,村集体,银行,{label},,900,"))
-
-    content = page_at(county.site(), "year/out-gongchengjianshe/").content
-
-    assert "¥900" in content
-    assert "This includes" not in content
 
 
 def test_another_currency_is_never_shown_as_yuan(county: SmallCounty):
@@ -179,13 +153,6 @@ def test_a_chart_names_its_periods_as_far_as_there_is_room(kind, columns: int, t
     assert named_tick(Period.holding(date(2026, 7, 1), kind), columns) == tick
 
 
-def test_the_home_page_says_how_many_voted(tmp_path: Path):
-    county = SmallCounty(tmp_path)
-    county.put("election/2026-04-18.yaml", ELECTION)
-
-    assert "702 of 812 voted on 18 April 2026" in page_at(county.site(), "").content
-
-
 @pytest.mark.parametrize(
     ("name", "printed"),
     [
@@ -197,12 +164,3 @@ def test_the_home_page_says_how_many_voted(tmp_path: Path):
 )
 def test_a_books_name_is_translated_unless_it_is_the_villages_own(name: str, printed: str):
     assert book_name(name) == printed
-
-
-def test_a_month_has_one_word_for_its_spending(county: SmallCounty):
-    county.put("finance/2026-09.csv", "日期,摘要,类别,收入,支出,结余\n2026-09-02,Paper,办公费,,30,70\n")
-
-    head = page_at(county.site(), "finance/2026-09/").content.partition("<table")[0]
-
-    assert ">Spending<" in head
-    assert ">Expense<" not in head

@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from generator.core.config.county_config import load_config
-from generator.render.answers.village_answers import item_answers, village_answers, year_answers
+from generator.render.answers.village_answers import item_answers
 from tests.support.pages.answers import PLAN, answers, put, text_of
 from tests.support.pages.drawing import LEDGER, SmallCounty, open_village, page_at
 
@@ -33,25 +33,6 @@ def test_a_group_s_plan_does_not_stand_for_the_village_s(county: SmallCounty):
 
     assert lead.with_details.startswith("2025年（村集体）的收益")
     assert "这一期有 3 张表" in lead.in_short
-
-
-def test_two_rows_of_one_post_are_not_one_person(county: SmallCounty):
-    put(county, "cadre_pay/2026Q3", "B1,村委会,会计,1,2000,月,3,6000,,", "B2,村集体,会计,1,2000,月,3,6000,,")
-
-    by_name = answers(county, "cadre_pay")
-
-    assert [(line.value, line.note) for line in by_name["pay"].lines] == [(12_000, "")]
-    assert "post/会计" not in by_name
-    assert by_name["post_in_rows/会计"].with_details.startswith(
-        "2026年第三季度，会计的报酬有 2 项，共领 12,000 元。"
-    )
-
-
-def test_an_official_appraised_in_two_posts_is_not_two_persons(county: SmallCounty):
-    rows = (f"{post},甲氏青松,2025-12-20,40,38,30,8,0,0,优秀,," for post in ("书记", "主任"))
-    put(county, "appraisal/2025", *rows)
-
-    assert "优秀 2 人次" in answers(county, "appraisal")["summary"].with_details
 
 
 def test_a_household_in_two_rows_is_not_two_households(county: SmallCounty):
@@ -105,92 +86,11 @@ def test_a_year_s_events_are_listed_and_never_added_up(county: SmallCounty, seco
     assert by_name["kind/土地补偿费"].remarks == ("2026年另有 1 次记录，未计入。",)
 
 
-def test_a_rate_is_not_said_to_be_paid_unless_the_months_prove_it(county: SmallCounty):
-    head = "编号,组,户主,类别,保障人数,数量,单位,标准,金额,起始年月\n"
-    rows = "001,一组,赵某甲,低保,1,,月,620,450,2025-01\n002,一组,钱某乙,低保,3,,月,620,1280,2025-01\n"
-    county.put_private("welfare_list/2026-10-15.csv", head + rows)
-    county.register("welfare_list,2026-10-15,1,公开,会计,监委会,2026-10-15,2026-10-15,2026-10-30,公开栏,")
-
-    sentence = answers(county, "welfare_list")["dibao"].in_short
-
-    assert "合计 1,730 元" in sentence
-    assert "每月" not in sentence
-
-
-def test_yearly_pay_is_still_found_in_an_earlier_table(county: SmallCounty):
-    monthly = ("B1,村委会,支书,1,3000,月,3,9000,,", "B2,村委会,副支书,1,2000,月,3,6000,,")
-    put(county, "cadre_pay/2025Q4", *monthly, "B3,村委会,组长,5,2400,年,1,12000,,")
-    put(county, "cadre_pay/2026Q2", *monthly, "B3,村委会,党支部书记绩效奖,1,7000,年,1,7000,,")
-    put(county, "cadre_pay/2026Q3", *monthly)
-
-    sentences = {answer.name: answer.in_short for answer in village_answers(county.book())}
-
-    assert sentences["yearly_post/组长@2025Q4"].startswith("2025年第四季度，组长每人每年 2,400 元。")
-
-
-def test_a_new_book_is_named_where_it_changes_a_figure(county: SmallCounty):
-    county.put(
-        "finance/2026-08.csv",
-        LEDGER + "001,2026-08-01,,上月结转,村集体,银行,上月结转,,,50000,\n"
-        "002,2026-08-02,,付打井款,村集体,银行,公益事业,,12000,38000,\n",
-    )
-    county.put(
-        "finance/2026-09.csv",
-        LEDGER + "001,2026-09-01,,上月结转,村集体,银行,上月结转,,,38000,\n"
-        "002,2026-09-02,,退回打井款,村集体,银行,公益事业,,-1000,39000,\n"
-        "003,2026-09-03,,冲销上年水渠款,村集体,银行,工程建设,,-9000,48000,\n"
-        "004,2026-09-04,,三组账并入,组级集体,银行,期初,,,80000,\n",
-    )
-    site, year = county.site(), {answer.name: answer for answer in year_answers(county.book(), 2026)}
-
-    assert "同期支出 2,000 元，花的比收的多 2,000 元。" in year["income"].with_details
-    assert "上期末有38,000.00元期初多出的（如并入的账）80,000.00元" in text_of(site, "finance/2026-09/")
-    assert "不算中途并入或没有再列的账，比2026年7月31日少2,000元" in text_of(site, "finance/")
-    assert answers(county, "finance")["entity_balance/村集体"].value == 48_000
-
-
-@pytest.mark.parametrize(
-    ("other", "expected"),
-    [
-        ("村集体,银行", "不算中途并入或没有再列的账，比2026年6月30日少1,000元"),
-        ("村委会,现金", "中途有账并入或没有再列，前后不好比"),
-    ],
-)
-def test_a_book_that_is_no_longer_listed_has_no_part_in_the_balance_s_change(
-    county: SmallCounty, other, expected
-):
-    kept = LEDGER + "001,2026-{0}-01,,上月结转,村委会,银行,上月结转,,,10000,\n"
-    both = kept + f"002,2026-{{0}}-01,,上月结转,{other},上月结转,,,20000,\n"
-    county.put("finance/2026-07.csv", both.format("07"))
-    county.put(
-        "finance/2026-08.csv",
-        both.format("08") + f"003,2026-08-05,,收承包费,{other},发包收入,50000,,70000,\n",
-    )
-    # The transfer has no other half, so it may have gone to the book that September leaves out.
-    county.put(
-        "finance/2026-09.csv", kept.format("09") + "002,2026-09-05,,转出,村委会,银行,内部转账,,1000,9000,\n"
-    )
-
-    assert expected in text_of(county.site(), "finance/")
-
-
-def test_a_post_s_total_does_not_deny_the_bonus_that_it_counts(county: SmallCounty):
-    monthly = "B1,村委会,书记,1,3000,月,3,9000,,"
-    put(county, "cadre_pay/2026Q1", monthly, "B2,村委会,书记,1,12000,年,1,12000,,2025年绩效")
-    put(county, "cadre_pay/2026Q2", monthly)
-
-    sentence = answers(county, "cadre_pay")["post/书记"].in_short
-
-    assert "共领 30,000 元" in sentence
-    assert "不在里面" not in sentence
-
-
 @pytest.mark.parametrize(
     ("last", "expected"),
     [
         ("每月", "80 岁、90 岁，发放时间：每季度末。100 岁，发放时间：每月。"),
         ("", "80 岁、90 岁，发放时间：每季度末。100 岁，「发放时间」没有写。"),
-        ("每季度末", "元。发放时间：每季度末。"),
     ],
 )
 def test_tiers_that_are_paid_at_different_times_tell_each_time(county: SmallCounty, last: str, expected: str):

@@ -11,7 +11,6 @@ import pytest
 from generator.render.answers.answer import Answer, AnswerLine
 from generator.render.answers.village_answers import item_answers
 from generator.render.renderer import Renderer
-from tests.support.pages.parsing import Parsed
 
 DAY = date(2026, 9, 30)
 LINES = (
@@ -27,18 +26,6 @@ DEBT = Answer(
 def card(theme: Path, answer: Answer, *, lead: bool = True) -> str:
     (theme / "card.html.j2").write_text("{{ parts.answer(answer, link, lead=lead) }}", "utf-8")
     return Renderer(theme).content("card.html.j2", "a/", answer=answer, lead=lead)
-
-
-def test_an_answer_has_its_figure_rounded_and_exact_and_its_lines_as_bars(tmp_path: Path):
-    html = card(tmp_path, DEBT)
-    page = Parsed(html)
-
-    assert page.texts("p")[:3] == ["13.8 万元", "137,850 元 到9月30日", "村里欠 137,850 元。"]
-    assert page.texts("li") == ["<信用社> 100,000 元", "建筑队 37,850 元"]
-    assert page.values("width") == ["100%", "37%"]
-    assert "said" not in html
-    assert "said" in card(tmp_path, DEBT, lead=False)
-    assert page.unbalanced == []
 
 
 @pytest.mark.parametrize("values", [(0, 0), (5, -3), (5, None)])

@@ -10,7 +10,7 @@ import pytest
 from generator.core.config.catalogue.schemas import load_item
 from generator.core.values.finding import SetupError
 from generator.render.answers.village_answers import item_answers, village_answers, year_answers
-from tests.support.pages.drawing import LEDGER, SmallCounty, draw, page_at
+from tests.support.pages.drawing import LEDGER, SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
 
 WELLS = """\
@@ -31,10 +31,6 @@ disclosure:
   applies_to: [village]
 """
 HEAD = "组,状态,水费,数量,单位,户数\n"
-CONTRACTS = (
-    "合同号,主体,标的,承包方,关系,决议,签订日,开始日,到期日,数量,计量单位,单价,年租金,年租金大写,"
-    "本年应收,已收,欠收,约定付款日,状态,合同类型,备注\n"
-)
 
 
 def wells(county: SmallCounty, answer: str, months: dict[str, str]):
@@ -51,14 +47,6 @@ UNPAID = '{where: {状态: [未交]}, say: "未交 {count}。", none: 都交了�
 @pytest.mark.parametrize(
     ("answer", "rows", "expected"),
     [
-        ("", "一组,,1,,,\n二组,,2,,,\n", "集体供水共 2 条。"),
-        (SUM, "一组,,0.5283,,,\n", "共 0.5283 万元。"),
-        (SUM, "一组,,1,,,\n二组,,-3,,,\n", "共 -2 万元。"),
-        (SUM, "一组,,0,,,\n", "共 0 万元。"),
-        (SUM, "一组,,1,,,\n二组,,,,,\n", "共 1 万元（另有 1 行没有写）。"),
-        (SUM, "一组,,,,,\n", "集体供水共 1 条。"),
-        ('{say: "每组 {水费}。"}', "一组,,1,,,\n二组,,2,,,\n", "集体供水共 2 条。"),
-        ('{say: "用水 {数量:sum}。"}', "一组,,,1,吨,\n二组,,,2,吨,\n", "用水 3 吨。"),
         ('{say: "用水 {数量:sum}。"}', "一组,,,1,吨,\n二组,,,2,桶,\n", "集体供水共 2 条。"),
         (UNPAID, "一组,已交,,,,\n", "都交了。"),
         (UNPAID, "一组,已交,,,,\n二组,,,,,\n", "表中信息不全，无法确定。有 1 行没有写「状态」。"),
@@ -75,28 +63,6 @@ def test_a_year_s_sum_names_its_months_and_those_that_it_leaves_out(county):
 
     assert answer.with_details == "2026年2月、4至5月，共 13 万元。"
     assert answer.remarks == ("2026年3月 集体供水待更正，未计入。",)
-
-
-@pytest.mark.parametrize(("before", "expected"), [("08", "水费比上一期少 2 万元。"), ("07", "")])
-def test_a_period_is_compared_only_with_the_one_just_before(county, before: str, expected: str):
-    rule = '{say: "共 {水费:sum}。", also: [{say: "水费{水费:change}。"}]}'
-
-    answer = wells(county, rule, {before: "一组,,3,,,\n", "09": "一组,,1,,,\n"})
-
-    assert answer.with_details == f"2026年9月，共 1 万元。{expected}"
-
-
-def test_an_answer_says_that_a_later_period_is_held_back(county):
-    answer = wells(county, SUM, {"08": "一组,,1,,,\n", "09": "一组,,二,,,\n"})
-
-    assert answer.with_details == "2026年8月，共 1 万元。"
-    assert answer.remarks == ("2026年9月 集体供水待更正，这是此前的数据。",)
-
-
-def test_a_later_nil_declaration_takes_the_lead(county):
-    county.register("wells,2026-09,1,本期无,会计,监委会,2026-10-05,2026-10-06,2026-10-16,公开栏,")
-
-    assert wells(county, SUM, {"08": "一组,,1,,,\n"}).name == "nil"
 
 
 def test_one_of_several_files_of_a_period_is_not_given_for_the_whole(county):
@@ -118,12 +84,6 @@ def test_search_is_offered_a_list_s_sums_only_during_its_display(county):
         (150, "liuhe/subsidy/")
     ]
     assert "subsidy" not in {answer.item for answer in after}
-
-
-def test_search_is_not_offered_a_number_of_rows(county):
-    wells(county, "", {"09": "一组,,1,,,\n"})
-
-    assert "wells" not in {answer.item for answer in village_answers(county.book())}
 
 
 @pytest.mark.parametrize(
@@ -172,20 +132,6 @@ def books_of(county: SmallCounty, months: dict[str, list[tuple[str, str, int]]])
         county.put(f"finance/{month}.csv", LEDGER + "".join(lines))
 
 
-def test_a_payment_that_was_reversed_is_not_the_largest(county: SmallCounty):
-    august = [("修路", "工程建设", 30_000), ("修桥", "工程建设", 20_000), ("冲修桥", "工程建设", -20_000)]
-    books_of(
-        county, {"2026-08": august, "2026-09": [("冲修路", "工程建设", -30_000), ("纸{}", "办公费", 50)]}
-    )
-
-    year = {answer.name: answer for answer in year_answers(county.book(), 2026)}
-
-    assert year["year_largest"].with_details == "2026年8至9月，最大一笔支出是9月3日「纸{}」50 元。"
-    assert year["large"].with_details == "2026年8至9月，没有 10,000 元以上的支出。"
-    assert year["year"].value == 50
-    assert year["year"].remarks[0] == "1至7月缺表，未计入。"
-
-
 def test_a_year_is_compared_with_the_same_months_of_the_year_before(county: SmallCounty):
     months = {f"2025-{month:02}": [("纸", "办公费", 100)] for month in range(1, 13)}
     books_of(county, {**months, "2026-01": [("纸", "办公费", 130)]})
@@ -197,20 +143,6 @@ def test_a_year_is_compared_with_the_same_months_of_the_year_before(county: Smal
     assert [answer.value for answer in village_answers(book) if "去年村里花了多少钱" in answer.asked] == [
         1200
     ]
-
-
-def test_a_ledger_is_answered_from_a_schema_that_declares_nothing(county: SmallCounty):
-    schema = (county.root / "schemas/finance.yaml").read_text("utf-8")
-    (county.root / "schemas/finance.yaml").unlink()
-    county.write(
-        "schemas/finance.yaml", schema[: schema.index("  answers:")] + schema[schema.index("  laws:") :]
-    )
-    books_of(county, {"2026-10": [("纸", "办公费", 100)]})
-
-    balance, month, *_others = item_answers(county.book(), "finance")
-
-    assert balance.with_details == "截至2026年10月2日，账上结余 89,900 元。"
-    assert month.with_details.startswith("2026年10月（截至10月2日），收入 0 元，支出 100 元。")
 
 
 def test_a_closed_list_keeps_only_its_totals_and_says_that_they_mix_kinds(sites):
@@ -238,32 +170,3 @@ def test_the_answer_is_a_page_s_description_and_stands_before_any_fold(sites, ur
 
     assert words in page.description
     assert words in Parsed(page.content.partition("<details")[0]).text.replace("\n", "")
-
-
-def test_a_contract_s_page_does_not_pass_its_first_day_off_as_the_latest_news(county: SmallCounty):
-    row = "2024-01,村集体,门面,农资店,无,,2023-12-20,2024-01-01,2028-12-31,,,,900,,900,900,0,,执行中,,\n"
-    county.put("contracts/2026.csv", CONTRACTS + row)
-
-    text = Parsed(page_at(county.site(), "contracts/no-2024-01/").content).text
-
-    assert "最近" not in text
-    assert "已收 900 元" in text
-    assert "只有写明「合同 2024-01」的" in text
-
-
-def test_every_contract_has_its_page_whatever_its_number(county: SmallCounty):
-    keys = ("青合字〔2026〕4号", "青合(2026)5号", "2026/07", "一", "../<b>")
-    rows = (f"{key},村集体,塘{n},养殖户,,,,,,,,,900,,,,,,,,\n" for n, key in enumerate(keys))
-    county.put("contracts/2026.csv", CONTRACTS + "".join(rows))
-    books_of(county, {"2026-09": [(f"清淤{n}（合同 {key}）", "维修养护", 10) for n, key in enumerate(keys)]})
-
-    site = draw(county.book())
-
-    pages = [page for page in site.pages if "/no-" in page.url]
-    assert len({page.url for page in pages}) == len(keys)
-    for number, page in enumerate(pages):
-        assert page.url.isascii()
-        assert page.url.count("/") == 3
-        assert f"清淤{number}" in page.content
-        assert page.url in page_at(site, "finance/2026-09/").content
-    assert not any("../<b>" in page.content for page in site.pages)

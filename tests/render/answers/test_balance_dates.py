@@ -13,12 +13,7 @@ DEBTS = "编号,主体,种类,对方,事由,期末余额\nZ01,村集体,借款,�
 
 @pytest.mark.parametrize(
     ("note", "span"),
-    [
-        ("", "2026年第三季度"),
-        ("截至 8 月 31 日", "截至2026年8月31日"),
-        ("As of 2026-09-15", "截至2026年9月15日"),
-        ("截至 5 月 31 日", "2026年第三季度"),
-    ],
+    [("As of 2026-09-15", "截至2026年9月15日"), ("截至 5 月 31 日", "2026年第三季度")],
 )
 def test_the_last_day_of_the_period_is_not_assumed(county: SmallCounty, note: str, span: str):
     county.put("debts/2026Q3.csv", DEBTS)

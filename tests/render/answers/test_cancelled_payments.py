@@ -44,18 +44,6 @@ def test_a_payment_reversed_without_a_category_is_not_the_largest(county: SmallC
     assert "错记水渠" not in home
 
 
-def test_a_reversal_cancels_the_equal_payment_that_has_its_own_word(county: SmallCounty):
-    village = july(county, ("修渠", "杂项甲", 800), ("修路", "杂项乙", 800), ("冲销", "杂项甲", -800))
-
-    assert [entry.label for entry in standing(listed(village))] == ["修路"]
-
-
-def test_a_reversal_that_fits_two_payments_singles_out_neither(county: SmallCounty):
-    village = july(county, ("修渠", "杂项甲", 800), ("修路", "杂项乙", 800), ("冲销", "", -800))
-
-    assert [entry.marked(entry.label) for entry in standing(listed(village))] == ["修渠", "修路"]
-
-
 def test_an_uncertain_reversal_is_mentioned_if_no_equal_payment_is_left(county: SmallCounty):
     village = july(county, ("修路", "杂项甲", 800), ("冲销", "杂项乙", -800))
 

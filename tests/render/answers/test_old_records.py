@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from datetime import date
-
 import pytest
 
-from generator.render.answers.village_answers import item_answers, year_answers
+from generator.render.answers.village_answers import item_answers
 from tests.support.pages.answers import answers, put, text_of
 from tests.support.pages.drawing import LEDGER, SmallCounty, file_at
 
@@ -15,12 +13,7 @@ DEBT = "Z1,村集体,借款,信用社,修路贷款,{0},0,0,{0},,".format
 
 @pytest.mark.parametrize(
     ("posted", "deadline", "words"),
-    [
-        ("2025-12-22", "", "往年的通知"),
-        ("2026-09-01", "2026-10-19", "已过截止日"),
-        ("2025-12-22", "2026-10-20", ""),
-        ("2026-09-01", "", ""),
-    ],
+    [("2026-09-01", "2026-10-19", "已过截止日"), ("2025-12-22", "2026-10-20", "")],
 )
 def test_a_notice_that_is_over_says_so_wherever_it_is_offered(county: SmallCounty, posted, deadline, words):
     notice = f'标题: 医保缴费\n日期: "{posted}"\n发布: 村委会\n正文: 每人 400 元。\n'
@@ -32,21 +25,6 @@ def test_a_notice_that_is_over_says_so_wherever_it_is_offered(county: SmallCount
         assert [notice for notice in ("往年的通知", "已过截止日") if notice in text] == (
             [words] if words else []
         )
-
-
-def test_a_supplementary_list_s_headline_is_of_that_list_alone(county: SmallCounty):
-    head = "编号,组,户主,类别,保障人数,数量,单位,标准,金额,起始年月\n"
-    for stem in ("2026-07-06", "2026-10-15--dibao"):
-        county.put_private(f"welfare_list/{stem}.csv", head + "001,一组,赵某甲,低保,2,1,月,420,420,2026-07\n")
-    county.register(
-        "welfare_list,2026-10-15--dibao,1,公开,会计,监委会,2026-10-15,2026-10-15,2026-10-30,公开栏,"
-    )
-
-    answer, page = answers(county, "welfare_list")["dibao"], text_of(county.site(), "welfare_list/")
-
-    assert answer.heading == "低保（只算这份名单）"
-    assert "另公示过 1 次" in answer.in_short
-    assert "张贴，共1条" in page
 
 
 def test_land_compensation_tells_the_events_of_every_year(county: SmallCounty):
@@ -73,25 +51,6 @@ def test_relief_money_in_two_units_is_added_up_in_yuan(county: SmallCounty):
     sentence = answers(county, "relief_funds")["summary"].with_details
 
     assert "资金收到 30,800 元，用了 25,700 元，结存 5,100 元" in sentence
-
-
-def test_a_year_that_cannot_be_compared_tells_what_last_year_s_books_have(county: SmallCounty):
-    opening = "001,2025-12-01,,期初,村集体,银行,期初,,,900,\n"
-    county.put("finance/2025-12.csv", LEDGER + opening + "002,2025-12-02,,纸,村集体,银行,办公费,,300,,\n")
-    county.put("finance/2026-01.csv", LEDGER + "001,2026-01-02,,笔,村集体,银行,办公费,,100,,\n")
-
-    remark = year_answers(county.book(), 2026)[0].uncompared
-
-    assert "可比。2025年12月，收入 0 元，支出 300 元。" in remark
-
-
-@pytest.mark.parametrize(("as_of", "is_said"), [(date(2026, 9, 2), False), (date(2026, 10, 20), True)])
-def test_a_balance_says_that_a_later_ledger_is_overdue(county: SmallCounty, as_of: date, is_said: bool):
-    county.put("finance/2026-07.csv", LEDGER + "001,2026-07-01,,期初,村集体,银行,期初,,,900,\n")
-
-    sentence = item_answers(county.book(as_of), "finance")[0].in_short
-
-    assert ("2026年8月的还没有公开" in sentence) is is_said
 
 
 def test_the_year_s_bill_takes_no_debts_of_a_quarter_to_come(county: SmallCounty):

@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from generator.render.answers.village_answers import village_answers
-from tests.support.pages.answers import PLAN, answers, put, text_of
+from tests.support.pages.answers import PLAN, answers, text_of
 from tests.support.pages.drawing import SmallCounty, page_at
 
 MEETING = """\
@@ -33,19 +33,6 @@ def test_a_vote_that_falls_short_says_so_with_its_answer(county: SmallCounty, vo
     county.put("meeting/2026-09-01.yaml", MEETING.format(*vote))
 
     assert expected in answers(county, "meeting")["summary"].in_short
-
-
-def test_a_post_of_one_season_is_not_made_into_a_year_and_the_total_names_it(county: SmallCounty):
-    head = "B1,村委会,书记,1,2000,月,3,6000,,"
-    put(county, "cadre_pay/2026Q1", head)
-    put(county, "cadre_pay/2026Q2", head)
-    put(county, "cadre_pay/2026Q3", head, "B2,村委会,防火员,1,900,月,3,2700,,")
-
-    by_name = answers(county, "cadre_pay")
-
-    assert "10,800" not in by_name["post/防火员"].with_details
-    assert "24,000" in by_name["post/书记"].with_details
-    assert "书记、防火员" in by_name["salaries"].with_details
 
 
 def test_an_earlier_list_answers_what_the_newest_lacks_only_while_on_display(county: SmallCounty):

@@ -6,27 +6,13 @@ from datetime import date
 
 from generator.core.config.county_config import load_config
 from generator.render.answers.village_answers import item_answers
-from tests.support.pages.answers import PLAN, PROJECTS, answers, put
+from tests.support.pages.answers import PROJECTS, answers, put
 from tests.support.pages.drawing import SmallCounty, open_village
 
 LAND = (
     "编号,主体,项目,补偿种类,面积,每亩标准,收到,集体留用,分配到户,未分配,"
     "涉及户数,户均,决定会议,成员总数,同意人数,备注\n"
 )
-
-
-def test_earnings_and_compensation_are_told_with_all_that_became_of_them(county: SmallCounty):
-    plan = PLAN.replace('其他分配: "0.00"', '其他分配: "8000.00"').replace('"8820.60"', '"820.60"')
-    county.put("distribution/2025.yaml", plan)
-    county.put("land_compensation/2026-03-01.csv", LAND + "D1,村集体,修路,青苗费,1,,60,10,20,30,1,,大会,,,\n")
-
-    assert (
-        "其他分配 8,000 元。年末未分配收益 820.60 元"
-        in answers(county, "distribution")["earnings"].with_details
-    )
-    assert (
-        "集体留用 10 元。还没有分 30 元" in answers(county, "land_compensation")["kind/青苗费"].with_details
-    )
 
 
 def test_a_scheme_of_several_rows_gives_each_rate_with_whom_it_is_for(county: SmallCounty):

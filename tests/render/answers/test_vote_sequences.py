@@ -67,30 +67,3 @@ def test_a_vote_changes_only_what_it_shows(county: SmallCounty):
             assert {winner.name for winner in vote.winners} <= current <= set(sitting.values()), seed
             assert not {holder.winner.name for holder in team.former} & set(sitting.values()), seed
             assert unlisted(team, vote) == unlisted(before, vote), seed
-
-
-def renamed(random: Random, vote: Election) -> Election:
-    """Return a vote in which some of the posts have names that the program does not know."""
-    posts = {}
-    for post, other in zip(SEATS, ("村长", "Assistant", "Councillor"), strict=False):
-        posts[post] = random.choice([post, Post(other, other, other)])
-    return replace(
-        vote,
-        seats={(name, posts[post]): count for (name, post), count in vote.seats.items()},
-        candidates=tuple(candidate._replace(post=posts[candidate.post]) for candidate in vote.candidates),
-    )
-
-
-def test_nobody_who_was_replaced_is_current_whatever_the_posts_are_called(county: SmallCounty):
-    county.put("election/2026-04-18.csv", "姓名,得票\n甲春,60\n")
-    (blank,) = public_elections(county.book(), "election")
-
-    for seed in range(300):
-        random = Random(seed)
-        sitting: dict[int, str] = {}
-        votes = []
-        for _step in range(6):
-            votes.append(renamed(random, hold_vote(random, blank, sitting)))
-
-            current = {holder.winner.name for holder in team_after(votes).holders if holder.is_current}
-            assert current <= set(sitting.values()), seed

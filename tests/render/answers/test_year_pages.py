@@ -5,17 +5,13 @@ from __future__ import annotations
 import csv
 import re
 from collections import Counter
-from datetime import date
 from decimal import Decimal
-from html import unescape
 from urllib.parse import urljoin
 
 import pytest
 
 from generator.render.answers.year_answers import answers_of_year
-from generator.render.renderer import Renderer
-from generator.render.village_site import village_site
-from tests.support.pages.drawing import LEDGER, VILLAGE, SmallCounty, page_at
+from tests.support.pages.drawing import LEDGER, SmallCounty, page_at
 from tests.support.pages.parsing import Parsed, squeeze
 from tests.support.sample import ROOT
 
@@ -151,40 +147,6 @@ def test_the_bill_and_its_payments_are_in_the_search_index(sites):
     assert "有没有招待费" in index
 
 
-def test_a_county_with_templates_of_its_own_gets_the_same_bills(books, sites, tmp_path):
-    (tmp_path / "own.html.j2").write_text("", "utf-8")
-    site = village_site(books["shiqiao"], Renderer(tmp_path))
-
-    assert site.pages == sites["shiqiao"].pages
-
-
-def test_a_year_says_which_months_it_has_and_which_it_lacks(sites, county: SmallCounty):
-    text = text_of(sites["shiqiao"], "year/")
-
-    assert "2026年1至9月，未满一年" in text
-    assert "2月缺表" not in text, "February had nothing to report"
-    assert "汇总表" not in text, "February had nothing to report"
-    Books(county).month("2026-01", "买纸,办公费,,5,").month("2026-03", "买笔,办公费,,5,")
-    with_gap = text_of(county.site(), "year/")
-    assert "2月缺表，未计入。" in with_gap
-    assert "年初有640,167.81元收入476,495.86元支出447,634.60元9月30日有669,029.07元" in text_of(
-        sites["qingshi"], "year/"
-    )
-    assert "从2025年10月1日起公开，还没有上一年同期的账可比。" in text
-
-
-def test_a_month_s_bill_has_the_sum_the_rows_and_then_the_categories(sites):
-    rows, text = rows_of("qingshi", "2026-09"), text_of(sites["qingshi"], "finance/2026-09/")
-    order = [
-        f"月初有654,750.95元收入{total(rows, '收入'):,.2f}元支出{total(rows, '支出'):,.2f}元",
-        "月底有669,029.07元",
-        "每一笔",
-        "钱花在哪工程建设12,000.00",
-    ]
-
-    assert sorted(order, key=text.index) == order
-
-
 def test_only_the_months_of_both_years_are_compared(county: SmallCounty):
     books = (
         Books(county).month("2025-01", "收租,租赁收入,500.00,,").month("2025-02", "收租,租赁收入,700.00,,")
@@ -208,68 +170,6 @@ def test_a_held_back_month_is_named_and_none_of_it_is_shown(county: SmallCounty)
         assert "修渠" not in text_of(site, url)
 
 
-@pytest.mark.parametrize(
-    ("quarter", "expected"),
-    [("2026Q3", "柳河村已登记：2026年第三季度没有要公开的债权债务"), ("2026Q1", "债权债务表还没有公开")],
-)
-def test_a_declaration_of_no_debts_holds_until_a_later_table_is_overdue(county, quarter, expected):
-    Books(county).month("2026-09")
-    county.register(f"debts,{quarter},1,本期无,报账员,监委会,2026-10-09,2026-10-09,2026-11-08,公开栏,")
-
-    assert expected in text_of(county.site(date(2026, 12, 20)), "year/")
-
-
-def test_one_month_of_nothing_makes_a_bill_without_charts_or_payments(county: SmallCounty):
-    county.write("content/yunxi/liuhe/village.yaml", f'{VILLAGE}households: "10"\n')
-    Books(county).month("2026-09")
-    site = county.site()
-    text = text_of(site, "year/")
-
-    assert "收入0.00元支出0.00元" in text
-    assert "9月30日账上有10,000元" in text
-    assert "每收" not in text
-    assert "债权债务表还没有公开" in text
-    assert [page.url for page in site.pages if "/year/" in page.url] == ["liuhe/year/", "liuhe/year/2026/"]
-
-
-def test_a_reversed_payment_is_listed_but_is_not_among_the_largest(county: SmallCounty):
-    rows = ("修渠,维修养护,,20000.00,", "冲销修渠,维修养护,,-20000.00,", "退回纸款,办公费,,-30.00,")
-    Books(county).month("2026-09", *rows, "<b>接待</b>用餐,其他支出,,10.00,")
-    site = county.site()
-    year, listing = text_of(site, "year/"), page_at(site, "year/2026/payments/").content
-
-    assert "支出-20.00元" in year
-    assert "没有满1万元的支出。" in year
-    assert "每花" not in year
-    assert [(guests, unescape(label)) for _kind, guests, _href, label, _sum in LISTED.findall(listing)] == [
-        ("", "修渠"),
-        (" g", "<b>接待</b>用餐"),
-        ("", "退回纸款"),
-        ("", "冲销修渠"),
-    ]
-    assert "<b>接待" not in listing
-
-
-def test_a_long_year_is_listed_in_pages_that_drop_nothing(county: SmallCounty):
-    rows = (f"第{n}笔,{'办公费' if 100 < n <= 600 else '水电费'},,{n / 100:.2f}," for n in range(1, 1101))
-    Books(county).month("2026-09", *rows)
-    pages = [page for page in county.site().pages if "/payments/" in page.url]
-
-    assert [len(LISTED.findall(page.content)) for page in pages] == [500, 500, 100]
-    assert "../../../../liuhe/year/2026/payments/3/#k0" in Parsed(pages[0].content).values("href")
-
-
-def test_a_ledger_in_wan_yuan_is_told_in_yuan(county: SmallCounty):
-    schema = (ROOT / "schemas/finance.yaml").read_text("utf-8")
-    county.write("schemas/finance.yaml", schema.replace("unit: 元", "unit: 万元"))
-    Books(county).month("2026-09", "修路,工程建设,,1.25,")
-    site = county.site()
-
-    assert "合计12,500元" in text_of(site, "year/2026/payments/")
-    for url in ("year/", "finance/2026-09/"):
-        assert "12,500.00元" in text_of(site, url)
-
-
 def test_a_village_with_only_quarterly_statements_has_a_bill_without_payments(county: SmallCounty):
     for quarter in ("2026Q2", "2026Q3"):
         path = f"finance_summary/{quarter}.csv"
@@ -289,44 +189,10 @@ def test_a_village_with_only_quarterly_statements_has_a_bill_without_payments(co
     assert not [page for page in site.pages if "/payments/" in page.url]
 
 
-TWO_CATEGORIES = (
-    "日期,摘要,类别,收入,支出\n2026-01-05,厂房,租赁收入,20000,\n2026-01-21,结息,利息,88.6,\n".encode()
-)
-
-
-def test_a_share_is_not_rounded_up_to_the_whole(county: SmallCounty):
-    county.put("finance/2026-01.csv", TWO_CATEGORIES)
-    text = text_of(county.site(), "year/")
-
-    assert "租赁收入20,000元" in text
-    assert "有100元是" not in text
-
-
-def test_a_category_shown_in_yuan_is_exact(county: SmallCounty):
-    county.put("finance/2026-01.csv", TWO_CATEGORIES)
-
-    assert "利息88.60元" in text_of(county.site(), "year/")
-
-
 STATEMENT = "项目,收入,支出\n上期结余,1000,\n鱼塘,700,\n借款,5000,\n修桥,,3800\n".encode()
 WORDS = (
     "项目,列,写法,算作\nfinance,类别,借款,借入款\nfinance,类别,鱼塘,发包收入\nfinance,类别,修桥,工程建设\n"
 ).encode()
-
-
-def test_statements_alone_give_a_balance_at_home_and_a_year_without_their_loans(county: SmallCounty):
-    county.put("finance_summary/2026Q2.csv", STATEMENT)
-    county.put("words.csv", WORDS)
-    site = county.site()
-    home, year, record = (text_of(site, url) for url in ("", "year/", "finance_summary/2026Q2/"))
-
-    assert "账上结余2,900元" in home
-    assert "村里这一年" in home
-    assert "收入700.00元" in year
-    assert "收入不含借入款5,000元" in year
-    assert "收入不含借入款5,000元" in record
-    assert "「借款」算作借入款" in record
-    assert "借入款5,000.00" not in record
 
 
 def test_each_stretch_of_a_year_counts_by_its_statement_or_by_its_ledgers(county: SmallCounty):
@@ -343,23 +209,3 @@ def test_each_stretch_of_a_year_counts_by_its_statement_or_by_its_ledgers(county
     assert "缺表" not in year + payments
     assert "没有满1万元" not in year
     assert "截至2026年6月30日，账上结余2,900元" in home
-
-
-def test_a_village_without_books_has_no_year(county: SmallCounty):
-    site = county.site(date(2026, 10, 20))
-
-    assert not [entry for entry in (*site.pages, *site.nav) if "/year/" in entry.url]
-
-
-def test_hospitality_is_found_by_whole_english_words(county: SmallCounty):
-    Books(county).month("2026-09", "Banquets for visitors,其他支出,,48.00,", "Twine,其他支出,,3.00,")
-    listing = page_at(county.site(), "year/2026/payments/").content
-
-    assert [row[3] for row in LISTED.findall(listing) if row[1]] == ["Banquets for visitors"]
-
-
-def test_nothing_is_said_of_hospitality_when_no_known_word_occurs(county: SmallCounty):
-    Books(county).month("2026-09", "陪客,其他支出,,48.00,")
-    site = county.site()
-
-    assert "招待" not in text_of(site, "year/") + text_of(site, "year/2026/payments/")

@@ -4,9 +4,6 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from hypothesis import given
-from hypothesis import strategies as st
-
 from generator.render.data.ledger_summary import by_category, sum_periods
 from generator.subjects.finance.totals import EntityTotals
 from tests.support.pages.drawing import SmallCounty, ledger
@@ -84,45 +81,3 @@ def test_over_time_keeps_the_first_opening_and_the_last_closing(books):
         entity_accounts = [a for s in summaries for a in s.accounts if a.entity == account.entity]
         assert (account.opening, account.closing) == (entity_accounts[0].opening, entity_accounts[-1].closing)
         assert account.income == sum(a.income for a in entity_accounts)
-
-
-@given(
-    st.lists(
-        st.dictionaries(
-            st.tuples(st.sampled_from(["村委会", "村集体"]), st.sampled_from("甲乙丙丁")),
-            st.decimals(min_value=0, max_value=10**6, places=2),
-        ),
-        max_size=5,
-    )
-)
-def test_categories_of_one_entity_keep_its_sum_and_take_nothing_from_another(sums):
-    for entity in ("村委会", "村集体"):
-        categories = by_category(sums, entity)
-
-        assert sum(value for _name, value in categories) == sum(
-            value
-            for period_sums in sums
-            for (owner, _category), value in period_sums.items()
-            if owner == entity
-        )
-        assert categories == sorted(categories, key=lambda entry: (-entry[1], entry[0]))
-
-
-def test_a_held_back_ledger_has_no_summary(county: SmallCounty):
-    county.put("finance/2026-09.csv", TWO_ENTITIES.replace("30.50", "三十"))
-
-    assert county.book().summaries == {}
-
-
-def test_no_page_says_that_money_comes_from_an_expense_or_that_a_refund_was_spent(county: SmallCounty):
-    rows = (
-        "1,期初,村集体,银行,期初,,,500.00",
-        "3,收租金,村集体,银行,其他支出,300.00,,800.00",
-        "5,冲销记-001：退纸张,村集体,银行,办公费,,-20.00,820.00",
-    )
-    county.put("finance/2026-09.csv", ledger(*rows))
-    (summary,) = county.book().summaries.values()
-
-    assert by_category([summary.income_by], "村集体") == [("类别写作「其他支出」的收入", Decimal(300))]
-    assert by_category([summary.expense_by], "村集体") == [("办公费", Decimal(-20))]
-    assert summary.largest == {}

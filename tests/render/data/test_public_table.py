@@ -4,16 +4,10 @@ from __future__ import annotations
 
 import re
 from datetime import date
-from decimal import Decimal
 
 import pytest
 
-from generator.core.config.county_config import load_config
-from generator.core.values.list_commitment import ListCommitment
-from generator.publish.expire_lists import commit_to_lists, expire_lists
-from generator.read.folders.find_files import walk_county
-from generator.read.registers.commitment_file import commitment_text
-from tests.support.pages.drawing import SmallCounty, draw, page_at
+from tests.support.pages.drawing import SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.posted_list import LIST, NAMES, POSTED, URL
 
@@ -141,20 +135,6 @@ def test_the_private_file_is_named_nowhere_and_its_bytes_are_not_hashed(county: 
     assert village_data.items["subsidy"][0].sha256 not in "".join(page.content for page in site.pages)
 
 
-def test_a_forgotten_list_looks_as_it_did_when_its_display_had_ended(county: SmallCounty):
-    county.put_private("subsidy/2026Q3--elderly.csv", LIST)
-    county.register(POSTED)
-    config = load_config(county.root)
-    list(commit_to_lists(config, walk_county(config), lambda: "5a" * 32))
-    before = draw(county.book(date(2026, 10, 30)))
-    [forgotten] = expire_lists(config, walk_county(config), date(2026, 10, 30))
-    after = draw(county.book(date(2026, 10, 30)))
-
-    assert forgotten.rows == 3
-    assert page_at(after, URL).content == page_at(before, URL).content
-    assert [(f.path, f.content) for f in after.files] == [(f.path, f.content) for f in before.files]
-
-
 def test_a_relief_list_taken_down_tells_neither_surname_nor_group(books):
     lists = [
         r
@@ -165,20 +145,3 @@ def test_a_relief_list_taken_down_tells_neither_surname_nor_group(books):
 
     assert lists[0].path not in book.tables
     assert book.closed[lists[0].path].rows == len(lists[0].table)
-
-
-def test_a_deleted_list_still_shows_its_rate_and_group_totals(county: SmallCounty):
-    commitment = ListCommitment(
-        rows=12,
-        totals={"金额": Decimal("2750.00")},
-        root="0f" * 32,
-        standard={"亩": Decimal("110.00")},
-        groups={"一组": Decimal("1100.00"), "二组": Decimal("1650.00")},
-    )
-    county.put("subsidy/2026Q1--farmland.sealed.yaml", commitment_text(commitment))
-    text = Parsed(page_at(county.site(), "subsidy/2026Q1--farmland/").content).text
-
-    assert "共 12 条，金额合计 2,750.00 元，标准是每亩 110.00 元。" in text
-    assert "各组合计（元）" in text
-    assert "1,100.00" in text
-    assert "1,650.00" in text

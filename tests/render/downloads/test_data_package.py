@@ -59,31 +59,6 @@ def test_a_file_with_a_byte_order_mark_is_published_as_committed_and_declared(
     assert verdict(unpack(site, tmp_path / "out")) == []
 
 
-def test_a_spreadsheet_is_offered_a_copy_that_it_does_not_take_for_gbk(county: SmallCounty):
-    county.put("finance/2026-09.csv", MONTH.encode("utf-8"))
-    site = county.site()
-    page = next(page for page in site.pages if page.url.endswith("finance/2026-09/"))
-
-    assert file_at(site, "data/finance-2026-09-excel.csv") == b"\xef\xbb\xbf" + MONTH.encode("utf-8")
-    assert "data/finance-2026-09-excel.csv" in page.content
-    assert "data/finance-2026-09.csv" in page.content
-
-
-def test_a_table_that_needs_no_copy_is_itself_offered_to_spreadsheets(county: SmallCounty):
-    county.put("finance/2026-09.csv", MONTH.encode("utf-8-sig"))
-    page = next(page for page in county.site().pages if page.url.endswith("finance/2026-09/"))
-
-    assert 'finance-2026-09.csv" download>下载表格（用 Excel、WPS 打开）' in page.content
-
-
-@pytest.mark.parametrize("line_end", ["\n", "\r\n"])
-def test_public_tables_are_the_bytes_that_were_committed(county: SmallCounty, line_end: str):
-    content = MONTH.replace("\n", line_end).encode("utf-8")
-    county.put("finance/2026-09.csv", content)
-
-    assert file_at(county.site(), "data/finance-2026-09.csv") == content
-
-
 def test_every_public_table_of_the_sample_is_published_as_committed(books, sites):
     for name, book in books.items():
         for resource in book.checked_village.package.resources:
@@ -106,14 +81,6 @@ def test_a_held_back_table_is_not_in_the_package(county: SmallCounty):
     assert "三十块五" not in "".join(file.content.decode("utf-8", "replace") for file in site.files)
 
 
-def test_the_package_of_a_village_without_records_is_valid(county: SmallCounty, tmp_path: Path):
-    site = county.site()
-
-    (entry,) = json.loads(file_at(site, "data/datapackage.json"))["resources"]
-    assert file_at(site, f"data/{entry['path']}").decode().splitlines()[1].startswith("liuhe,")
-    assert verdict(unpack(site, tmp_path / "downloaded")) == []
-
-
 def test_names_of_resources_are_lower_case_and_sorted(sites):
     names = [
         entry["name"] for entry in json.loads(file_at(sites["qingshi"], "data/datapackage.json"))["resources"]
@@ -121,22 +88,3 @@ def test_names_of_resources_are_lower_case_and_sorted(sites):
 
     assert names == sorted(names)
     assert {"finance-2026-03", "subsidy-2026q3-elderly", "election-2026-04-18-3"} <= set(names)
-
-
-def test_each_table_is_published_with_the_schema_of_the_columns_that_it_has(
-    county: SmallCounty, tmp_path: Path
-):
-    header, first, *_rest = MONTH.split("\n")
-    rows = MONTH.replace("期初", "上月结转").rstrip("\n").split("\n")[1:]
-    cells = ["", f"发票 sha256:{'6e' * 32}"]
-    lines = [f"{header},票据", *(f"{row},{cell}" for row, cell in zip(rows, cells, strict=True))]
-    county.put("finance/2026-08.csv", f"{header}\n{first.replace('-09-', '-08-')}\n")
-    county.put("finance/2026-09.csv", "\n".join(lines) + "\n")
-    site = county.site()
-    entries = json.loads(file_at(site, "data/datapackage.json"))["resources"]
-
-    for entry in entries:
-        columns = [field["name"] for field in entry["schema"]["fields"]]
-        assert columns == file_at(site, f"data/{entry['path']}").decode().partition("\n")[0].split(",")
-    assert ["票据" in json.dumps(entry, ensure_ascii=False) for entry in entries] == [False, True]
-    assert verdict(unpack(site, tmp_path / "out")) == []

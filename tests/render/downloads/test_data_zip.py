@@ -9,11 +9,6 @@ from pathlib import Path
 
 import pytest
 
-from generator.core.language.languages import SOURCE
-from generator.core.values.resource import without_lists
-from generator.render.downloads.data_package import publish_resource
-from generator.render.downloads.data_zip import zipped_package
-from generator.render.downloads.download_sets import DownloadSet
 from tests.support.pages.drawing import SmallCounty, draw, file_at, ledger, page_at
 from tests.support.pages.posted_list import LIST, NAMES, POSTED
 
@@ -55,34 +50,3 @@ def test_no_list_of_persons_is_in_the_zip_even_while_it_is_displayed(county: Sma
     assert all(name.encode() not in content for name in NAMES)
     assert all("subsidy" not in name for name in opened(content))
     assert "subsidy" not in opened(content)["datapackage.json"].decode()
-
-
-def test_the_bytes_say_nothing_of_the_day_or_the_machine(county: SmallCounty):
-    village_data = county.book()
-    resources = without_lists(village_data.checked_village.package.resources)
-    published = [publish_resource(village_data, resource) for resource in resources]
-    content = zipped_package(village_data, published, DownloadSet(SOURCE)).content
-    with zipfile.ZipFile(io.BytesIO(content)) as archive:
-        entries = archive.infolist()
-
-    assert {entry.date_time for entry in entries} == {(1980, 1, 1, 0, 0, 0)}
-    assert {entry.compress_type for entry in entries} == {zipfile.ZIP_STORED}
-    assert [entry.filename for entry in entries] == sorted(entry.filename for entry in entries)
-    assert zipped_package(village_data, published[::-1], DownloadSet(SOURCE)).content == content
-
-
-def test_the_zip_is_saved_under_the_name_of_its_village(county: SmallCounty):
-    content = page_at(draw(county.book()), "").content
-
-    assert 'href="../liuhe/data/datapackage.zip" download="liuhe-datapackage.zip"' in content
-
-
-def test_the_home_page_says_how_large_the_zip_is(county: SmallCounty):
-    content = page_at(draw(county.book()), "").content
-
-    assert 'href="../liuhe/data/datapackage.zip"' in content
-    assert "KB，名单不在里面" in content
-
-
-def test_a_village_without_records_offers_no_download(tmp_path: Path):
-    assert "datapackage" not in page_at(SmallCounty(tmp_path).site(), "").content

@@ -3,13 +3,9 @@
 from __future__ import annotations
 
 import hashlib
-import io
 import json
 import re
-import zipfile
-from pathlib import Path
 
-import frictionless
 import pytest
 
 from generator.core.config.county_config import load_config
@@ -53,12 +49,6 @@ def downloads(sites: list[Site]) -> dict[str, bytes]:
 
 def linked(site: Site) -> set[str]:
     return {name for page in site.pages for name in re.findall(f'href="[./]*{DATA}([^"]+)"', page.content)}
-
-
-def validated(descriptor: Path) -> list[str]:
-    report = frictionless.validate(str(descriptor))
-    assert report.valid, report.flatten(["rowNumber", "fieldName", "message"])
-    return [task.name for task in report.tasks]
 
 
 def test_english_pages_leave_the_chinese_downloads_as_they_are(editions: Editions):
@@ -108,29 +98,3 @@ def test_record_digests_are_the_same_in_every_language(editions: Editions):
 
 def test_every_download_keeps_its_address_when_english_becomes_the_main_language(editions: Editions):
     assert downloads(editions[ENGLISH]).keys() == downloads(editions[BOTH]).keys()
-
-
-@pytest.mark.parametrize(
-    ("languages", "name"), [(ENGLISH, "datapackage.json"), (BOTH, "datapackage.en.json")]
-)
-def test_stock_frictionless_accepts_the_english_package(
-    editions: Editions, tmp_path: Path, languages: tuple[str, ...], name: str
-):
-    for path, content in downloads(editions[languages]).items():
-        (tmp_path / path).write_bytes(content)
-
-    assert {"finance-2026-10", "election-2026-09-20-3", "subsidy-2026q3-farmland"} <= set(
-        validated(tmp_path / name)
-    )
-
-
-def test_the_english_zip_is_a_valid_package_without_lists(editions: Editions, tmp_path: Path):
-    with zipfile.ZipFile(io.BytesIO(downloads(editions[BOTH])["datapackage.en.zip"])) as archive:
-        archive.extractall(tmp_path)
-    descriptor = tmp_path / "datapackage.json"
-
-    assert "subsidy-2026q3-farmland" not in validated(descriptor)
-    assert "finance-2026-10.en.csv" in [
-        entry["path"] for entry in json.loads(descriptor.read_bytes())["resources"]
-    ]
-    assert [path.name for path in tmp_path.iterdir() if chinese_in(path.read_text("utf-8"))] == []

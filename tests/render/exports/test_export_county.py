@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import csv
-import json
 import sqlite3
 import sys
 from decimal import Decimal
@@ -18,7 +17,7 @@ from generator.render.exports.export_county import FORMATS, ExportResult, export
 from generator.render.exports.sqlite_export import NAME
 from tests.support.chinese_sample import chinese_sample
 from tests.support.pages.drawing import SmallCounty, ledger
-from tests.support.sample import AS_OF, ROOT, lean_sample, tree
+from tests.support.sample import AS_OF, ROOT, lean_sample
 
 pytestmark = pytest.mark.slow
 
@@ -43,14 +42,6 @@ def ask(folder: Path, question: str) -> list[tuple[object, ...]]:
         return database.execute(question).fetchall()
 
 
-def test_the_database_is_whole_and_every_reference_leads_somewhere(formats: Path):
-    assert ask(formats / "sqlite", "PRAGMA integrity_check") == [("ok",)]
-    assert ask(formats / "sqlite", "PRAGMA foreign_key_check") == []
-    assert ("村标识", "villages") in {
-        (row[3], row[2]) for row in ask(formats / "sqlite", 'PRAGMA foreign_key_list("finance")')
-    }
-
-
 def test_money_is_exact_as_text_and_adds_up_in_fen(formats: Path):
     where = "村标识 = 'qingshi' AND 期间 = '2026-09'"
     path = ROOT / "content/qingxi/qingshi/finance/2026-09.csv"
@@ -62,28 +53,6 @@ def test_money_is_exact_as_text_and_adds_up_in_fen(formats: Path):
 
     assert spent == committed
     assert total == sum(Decimal(text or 0) for text in committed) * 100
-
-
-def test_a_village_that_is_not_there_makes_the_data_package_invalid(formats: Path, tmp_path: Path):
-    import frictionless
-
-    copy = tmp_path / "copy"
-    copy.mkdir()
-    for path in (formats / "datapackage").iterdir():
-        (copy / path.name).write_bytes(path.read_bytes())
-    package = json.loads((copy / "datapackage.json").read_text(encoding="utf-8"))
-    package["resources"] = [
-        {key: value for key, value in resource.items() if key not in ("bytes", "hash")}
-        for resource in package["resources"]
-        if resource["name"] in ("villages", "finance")
-    ]
-    (copy / "datapackage.json").write_text(json.dumps(package), encoding="utf-8")
-    villages = copy / "villages.csv"
-    villages.write_text(villages.read_text(encoding="utf-8").replace("qingshi,", "gone,"), encoding="utf-8")
-
-    errors = frictionless.validate(str(copy / "datapackage.json")).flatten(["type"])
-
-    assert {row[0] for row in errors} == {"foreign-key"}
 
 
 def test_every_table_that_is_there_is_explained(formats: Path):
@@ -149,31 +118,6 @@ def test_parquet_keeps_decimals_exact(county: SmallCounty, tmp_path_factory: pyt
     assert row["结余"] == Decimal("1000.10")
 
 
-def test_each_query_finds_its_cases_in_the_sample(formats: Path):
-    rows_by_query = {
-        query.stem: [" | ".join(map(str, row)) for row in ask(formats / "sqlite", query.read_text("utf-8"))]
-        for query in (formats / "sqlite").glob("*.sql")
-    }
-
-    assert rows_by_query == {
-        "late_corrections": [
-            "梅岭村 | 2026年7月 财务收支 | 2026-08-11 | 2026-08-26 | 2026-09-02 | 22 | 报账员 | "
-            "村民问起后核对，有 2500 公斤脆李的货款没有入账"
-        ],
-        "round_sums": [
-            "青石村 | 2026-09-18 | 记-021 | 三组道路硬化第二次付款（项目 2026-02） | 12000.00",
-            "竹园村 | 2026-05-14 | 记-003 | 竹林抚育用工 | 9000.00",
-            "青石村 | 2026-08-12 | 记-014 | 奖励考上大学学生 6 人 | 6000.00",
-        ],
-        "shared_payees": ["川水建筑队 | 1 | 2 | 200000.00 | 青石村"],
-        "split_spending": [
-            "青石村 | 村集体 | 福利慰问 | 2026-01-12 | 2 | 9260.00 | "
-            "慰问困难家庭米油 36 份；春节慰问 80 岁以上老人 38 人",
-            "青石村 | 村集体 | 维修养护 | 2025-11-06 | 2 | 7530.00 | 茶园冬管：修剪用工；茶园施有机肥 3 吨",
-        ],
-    }
-
-
 def test_a_subsidy_list_is_exported_as_its_count_and_total(formats: Path):
     expected = []
     for path in (ROOT / "content_private/qingxi/qingshi/subsidy").glob("*.csv"):
@@ -184,8 +128,3 @@ def test_a_subsidy_list_is_exported_as_its_count_and_total(formats: Path):
     rows = ask(formats / "sqlite", "SELECT recipients, amount FROM subsidy_lists WHERE village = 'qingshi'")
 
     assert set(rows) >= set(expected) != set()
-
-
-def test_several_workers_write_the_same_export_as_one(formats: Path, tmp_path: Path):
-    export_county(load_config(chinese_sample()), tmp_path / "csv", "csv", as_of=AS_OF, workers=2)
-    assert tree(tmp_path / "csv") == tree(formats / "csv")

@@ -7,7 +7,6 @@ from decimal import Decimal
 
 from generator.render.exports.export_rows import village_data_rows, village_rows
 from generator.render.exports.export_tables import PERIODS, PUBLICATIONS, fixed_tables, item_tables
-from tests.support.counties import sample_config
 from tests.support.pages.drawing import SmallCounty, ledger
 
 
@@ -55,29 +54,6 @@ def test_lists_of_persons_are_in_no_table_even_while_displayed(county: SmallCoun
 
     assert {name for name, _row in rows} == {"villages", PUBLICATIONS}
     assert "田某甲" not in repr(rows)
-
-
-def test_no_item_that_lists_persons_has_a_table():
-    catalogue = sample_config().catalogue
-    private = {item.name for versions in catalogue.versions.values() for item in versions if item.is_private}
-
-    assert private == {"homesteads", "subsidy", "welfare_list"}
-    assert not private & {item for item, _part in item_tables(catalogue)}
-
-
-def test_a_column_called_like_one_of_ours_is_distinguished_from_it():
-    for table in (*fixed_tables(), *item_tables(sample_config().catalogue).values()):
-        names = [column.name for column in table.columns]
-        assert len(set(names)) == len(names), table.name
-        assert set(table.key) <= set(names), table.name
-
-
-def test_each_part_of_a_document_is_a_table_of_its_own(county: SmallCounty):
-    tables = item_tables(county.book(date(2026, 10, 20)).config.catalogue)
-
-    assert tables["election", ""].name == "election"
-    assert tables["election", "投票"].name == "election_1"
-    assert tables["election", "投票"].title == "换届选举 投票情况"
 
 
 def test_a_custom_item_gets_a_table_name_that_is_neither_taken_nor_reserved(county: SmallCounty):

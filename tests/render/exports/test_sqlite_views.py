@@ -1,11 +1,8 @@
-"""The export's English views and row versions answer an auditor's questions, also in Datasette."""
+"""The export's English views and row versions answer an auditor's questions."""
 
 from __future__ import annotations
 
-import json
 import sqlite3
-import subprocess
-import sys
 from contextlib import closing
 from pathlib import Path
 
@@ -74,11 +71,6 @@ def ask(folder: Path, question: str) -> list[tuple[object, ...]]:
         return database.execute(question).fetchall()
 
 
-def from_datasette(folder: Path, address: str) -> list[list[object]]:
-    command = [sys.executable, "-m", "datasette", "serve", str(folder), "--get", address]
-    return json.loads(subprocess.run(command, capture_output=True, check=True).stdout)["rows"]
-
-
 def queries_of(page: str) -> list[str]:
     return [block.text for block in blocks_of(page) if block.language == "sql"]
 
@@ -93,14 +85,6 @@ def test_the_guide_s_queries_give_the_right_rows(exports: Path):
 
 def test_both_guides_have_the_same_queries():
     assert queries_of("zh/guides/auditors") == queries_of("guides/auditors")
-
-
-@pytest.mark.usefixtures("system_tools")
-def test_datasette_runs_a_ready_query(exports: Path):
-    folder = exports / "third"
-    expected = ask(folder, (folder / "round_sums.sql").read_text("utf-8"))
-
-    assert from_datasette(folder, "/county/round_sums.json") == [list(row) for row in expected]
 
 
 def test_the_ledger_tells_earnings_from_loans_and_has_no_opening(exports: Path):

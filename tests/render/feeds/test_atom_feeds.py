@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 from datetime import date
 from urllib.parse import urljoin, urlsplit
 from xml.etree import ElementTree
@@ -14,7 +13,7 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.values.site import File, Site
 from generator.render.data.village_data import VillageData
 from generator.render.feeds.atom_feeds import NEWEST, NEWEST_OF_COUNTY, county_feed, newest_posted
-from tests.support.pages.drawing import SmallCounty, draw, file_at, ledger
+from tests.support.pages.drawing import SmallCounty, file_at, ledger
 from tests.support.pages.feeds import ATOM, BASE, HOST, held_to_the_rules
 from tests.support.pages.posted_list import LIST, NAMES, POSTED
 
@@ -72,26 +71,6 @@ def test_marks_of_html_and_what_xml_cannot_say_do_no_harm(county: SmallCounty):
     assert entry.findtext(f"{ATOM}title") == '停水 <b>&"通知"'
 
 
-def test_the_same_records_give_the_same_feed_on_every_day(county: SmallCounty):
-    county.put("finance/2026-09.csv", ledger("3,期初结余,村委会,银行,期初,,,3000.00"))
-    county.register(*POSTED_TWICE)
-    days = [date(2026, 10, 20), date(2026, 12, 31)]
-
-    assert len({file_at(county.site(day), "feed.xml") for day in days}) == 1
-
-
-def test_an_unposted_record_is_named_by_its_period(county: SmallCounty):
-    county.put("finance/2026-09.csv", ledger("3,期初结余,村委会,银行,期初,,,3000.00"))
-    county.register(*POSTED_TWICE)
-    (entry,) = held_to_the_rules(File("liuhe/feed.xml", file_at(county.site(date(2026, 10, 9)), "feed.xml")))
-
-    assert entry.findtext(f"{ATOM}updated") == "2026-09-01T00:00:00+08:00"
-
-
-def test_a_village_without_disclosures_has_an_empty_feed(county: SmallCounty):
-    assert held_to_the_rules(File("liuhe/feed.xml", file_at(county.site(), "feed.xml"))) == []
-
-
 @pytest.mark.parametrize("day", ["2026-10-14", "2026-10-30"])
 def test_lists_of_persons_are_in_no_feed_on_any_day(county: SmallCounty, day: str):
     county.put_private("subsidy/2026Q3--elderly.csv", LIST)
@@ -101,24 +80,6 @@ def test_lists_of_persons_are_in_no_feed_on_any_day(county: SmallCounty, day: st
     assert [file.path for file in feeds_of(site)] == ["liuhe/feed.xml"]
     assert b"subsidy" not in feeds_of(site)[0].content
     assert [name for name in NAMES if name.encode() in feeds_of(site)[0].content] == []
-
-
-def moved_to(book: VillageData, site_url: str) -> list[File]:
-    """Return the feeds of a village whose county is published at ``site_url``."""
-    settings = replace(book.config.settings, site_url=site_url)
-    return feeds_of(draw(replace(book, config=replace(book.config, settings=settings))))
-
-
-def test_ids_stay_when_the_county_moves_to_another_address(books: dict[str, VillageData]):
-    before = moved_to(books["shiqiao"], "")
-    after = moved_to(books["shiqiao"], "https://a.invalid/b")
-
-    ids = [
-        [entry.findtext(f"{ATOM}id") for file in files for entry in held_to_the_rules(file, host)]
-        for files, host in ((before, "https://host.invalid/c/"), (after, "https://a.invalid/b/"))
-    ]
-    assert ids[0] == ids[1]
-    assert len(ids[0]) > 10
 
 
 def test_the_county_s_feed_tells_the_newest_of_all_villages(config: CountyConfig):

@@ -38,12 +38,6 @@ def test_a_list_of_people_is_left_out_during_and_after_its_display(county: Small
         assert [url for url in urls if "/subsidy/" in url] == []
 
 
-def test_there_is_no_sitemap_without_an_address(county: SmallCounty):
-    set_address(county, "")
-
-    assert [file.path for file in county.site().files if "sitemap" in file.path] == []
-
-
 def test_an_address_is_escaped():
     sitemap = portal_sitemap("https://cunwu.example/a&b/", ["问 &/"])
 

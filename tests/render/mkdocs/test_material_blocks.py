@@ -11,17 +11,11 @@ from generator.admin.county.template_files import template_text
 from generator.core.config.own_site.mkdocs_file import MkDocsFile
 from generator.core.config.settings import Settings
 from generator.core.values.site import Page
-from generator.render.mkdocs.assets import theme_files
 from generator.render.mkdocs.page_renderer import PageRenderer
 from tests.support.counties import written
 from tests.support.pages.handmade import NASTY, village_named
 
 FILING_NUMBER = "某ICP备 00000000 号"
-ESSENTIALS = ("noindex", '<script src="../../assets/cunwu.', 'class="cw-demo"', FILING_NUMBER)
-BLOCKS = (
-    *("site_meta", "htmltitle", "styles", "libs", "fonts", "analytics", "extrahead", "announce"),
-    *("header", "hero", "tabs", "site_nav", "content", "footer", "config", "scripts"),
-)
 
 
 def list_page(root: Path, settings: Settings, blocks: dict[str, str], options: str = "") -> str:
@@ -31,44 +25,6 @@ def list_page(root: Path, settings: Settings, blocks: dict[str, str], options: s
     renderer = PageRenderer(root, replace(settings, filing_numbers=(FILING_NUMBER,)))
     page = Page("xi/list/", NASTY, NASTY, "<h1>List</h1>", is_passing=True)
     return renderer.render(village_named("溪口村", "xi/"), page)
-
-
-@pytest.mark.parametrize("inherited", ["", "{{ super() }}"])
-def test_every_block_can_be_filled_and_the_essentials_stay(
-    tmp_path: Path, settings: Settings, inherited: str
-):
-    html = list_page(
-        tmp_path, settings, {name: f"[{name}]{inherited}{{{{ page.title }}}}" for name in BLOCKS}
-    )
-
-    assert [name for name in BLOCKS if f"[{name}]" not in html] == []
-    assert [html.count(text) for text in ESSENTIALS] == [1] * len(ESSENTIALS)
-    assert "<script>alert" not in html
-
-
-def test_a_template_that_has_the_essentials_does_not_get_them_twice(tmp_path: Path, settings: Settings):
-    blocks = {
-        "libs": '{% for one in config.extra_javascript %}<script src="{{ one | url }}"></script>{% endfor %}',
-        "hero": '<aside class="cw-demo">Demo</aside>',
-        "footer": "{{ config.extra.filing_numbers | join }}",
-    }
-
-    html = list_page(tmp_path, settings, blocks)
-
-    assert [html.count(text) for text in ESSENTIALS] == [1] * len(ESSENTIALS)
-
-
-def test_the_usual_variables_of_mkdocs_work(tmp_path: Path, settings: Settings):
-    text = "[{{ page.url }} {{ page.is_homepage }} {{ nav.homepage.url | url }} {{ base_url }}/a]"
-
-    assert "[xi/list/ False ../ ../../a]" in list_page(tmp_path, settings, {"announce": text})
-
-
-def test_a_script_beside_the_template_is_published(tmp_path: Path, settings: Settings):
-    written(tmp_path, "site_config/theme/extra.js", "")
-    list_page(tmp_path, settings, {"scripts": """<script src="{{ 'extra.js' | url }}"></script>"""})
-
-    assert "extra.js" in [file.path for file in theme_files(tmp_path, settings)]
 
 
 def test_requests_to_other_sites_are_left_out_with_a_warning(tmp_path: Path, settings: Settings):

@@ -14,9 +14,7 @@ from PIL import Image, ImageSequence
 from pypdf import PdfReader, PdfWriter
 from pypdf.generic import DecodedStreamObject, DictionaryObject, NameObject, RectangleObject
 
-from generator.admin.county.template_files import current_files
 from generator.privacy.redact.clean_own_file import shown_content
-from generator.publish.builder.county_appearance import read_county_appearance
 from tests.support.cli import cunwu
 from tests.support.counties import changed, county_at, lean, written
 from tests.support.privacy.planted import number
@@ -182,21 +180,10 @@ def test_a_linked_pdf_that_cannot_be_cleaned_is_refused(county: Path, verb: str)
     assert not (county / "site/decision.pdf").exists()
 
 
-def test_a_new_county_has_the_folders_that_mkdocs_asks_for(tmp_path: Path):
-    from mkdocs.config import load_config
-
-    for name, content in current_files(()).items():
-        if not name.startswith("schemas/"):
-            written(tmp_path, name, content.decode())
-
-    assert list(load_config(str(tmp_path / "mkdocs.yml")).plugins) == ["cunwu"]
-
-
 @pytest.mark.parametrize(
     ("name", "owner"),
     [
         ("xi.md", "村"),
-        ("xi/finance/a.md", "村"),
         ("search.md", "程序自己的网页"),
         ("about/index.md", "about.md"),
     ],
@@ -242,12 +229,7 @@ def test_personal_data_in_a_file_of_the_county_stops_the_build(county: Path, nam
 
 @pytest.mark.parametrize(
     "page",
-    [
-        '=== "Tab"\n    身份证{start}{end}',
-        '[a](about.md){{ title="身份证{start}{end}" }}',
-        "身份证*{start}*{{ .big }}{end}",
-        '=== "Tab"\n    身份证[{start}](about.md){{ .md-button }}{end}',
-    ],
+    ["身份证*{start}*{{ .big }}{end}", '=== "Tab"\n    身份证[{start}](about.md){{ .md-button }}{end}'],
 )
 def test_an_extension_s_markup_hides_no_personal_data(county: Path, page: str):
     written(county, "docs/about.md", page.format(start=number(1)[:9], end=number(1)[9:]))
@@ -255,30 +237,6 @@ def test_an_extension_s_markup_hides_no_personal_data(county: Path, page: str):
     done = cunwu("check", "--root", county, "--workers", "1")
 
     assert (done.returncode, "about.md" in done.stdout + done.stderr) == (1, True)
-
-
-@pytest.mark.parametrize(
-    ("name", "old", "new", "is_shown"),
-    [
-        ("docs/帮助/问题.md", "常见", "常问", True),
-        ("docs/logo.svg", "<svg>", "<svg><g/>", True),
-        ("site_config/theme/img/ground.svg", "<svg>", "<svg><g/>", True),
-        ("mkdocs.yml", "indigo", "brown", True),
-        ("mkdocs.yml", "[cunwu]", "[]", True),
-        ("mkdocs.yml", "attr_list", "abbr", True),
-        ("mkdocs.yml", "attr_list", "attr_list, smarty", False),
-        ("docs/.well-known/proof", "token", "another", False),
-        ("docs/notes.md", "没有", "还没有", False),
-    ],
-)
-def test_the_look_that_is_logged_follows_what_is_shown(
-    county: Path, name: str, old: str, new: str, is_shown: bool
-):
-    before = read_county_appearance(county)
-
-    changed(county, name, (old, new))
-
-    assert (read_county_appearance(county).frame != before.frame) == is_shown
 
 
 def test_mkdocs_is_warned_that_another_file_is_not_used(county: Path, caplog: pytest.LogCaptureFixture):

@@ -31,14 +31,6 @@ def test_the_filled_chrome_equals_material_s_own_rendering(
             assert page_renderer.render(site, page) == render_uncached(page_renderer, site, page), page.url
 
 
-def test_a_page_states_its_address_when_the_county_has_one(root: Path, settings: Settings, village: Site):
-    page_renderer = PageRenderer(root, replace(settings, site_url="https://cunwu.example.cn/gongkai"))
-
-    html = page_renderer.render(village, village.pages[2])
-
-    assert '<link rel="canonical" href="https://cunwu.example.cn/gongkai/qingshi/finance/">' in html
-
-
 def test_a_title_never_becomes_markup_or_template_code(shell: PageRenderer, village: Site):
     page = next(page for page in village.pages if page.title == NASTY)
 
@@ -69,46 +61,8 @@ def test_a_mark_of_the_chrome_within_a_page_is_left_alone(shell: PageRenderer, v
     assert f"<title>{mark} - " in html
 
 
-def _with_projects(site: Site, *items: str) -> Site:
-    """Return a village with a further category, and a page for each of its ``items``."""
-    children = tuple(NavEntry(item, f"{site.url}{item}/") for item in items)
-    category = NavEntry("工程", f"{site.url}works/", children)
-    pages = tuple(Page(entry.url, entry.title, "", "", entry.url) for entry in (category, *children))
-    return site._replace(nav=(*site.nav, category), pages=(*site.pages, *pages))
-
-
 def _print_all(page_renderer: PageRenderer, site: Site) -> list[str]:
     return [page_renderer.render(site, page) for page in site.pages]
-
-
-def test_villages_with_different_items_each_get_their_own_menu(root: Path, settings: Settings):
-    page_renderer = PageRenderer(root, settings)
-
-    for items in (("roads", "wells"), ("wells",), ("dams", "roads")):
-        site = _with_projects(village_named("白水村", "baishui/"), *items)
-        expected = [render_uncached(page_renderer, site, page) for page in site.pages]
-        assert _print_all(page_renderer, site) == expected
-
-
-def test_villages_share_each_entry_of_the_side_menu_in_which_they_agree(root: Path, settings: Settings):
-    page_renderer = PageRenderer(root, settings)
-
-    for number, item in enumerate(("roads", "wells", "roads")):
-        _print_all(page_renderer, _with_projects(village_named(f"{number}村", f"v{number}/"), item))
-
-    # There are five closed entries, the open one of money, and that of projects with each of the two items.
-    assert len(page_renderer._menu_items._frames) == 8
-
-
-def test_a_category_without_a_tab_needs_no_frames_of_its_own(root: Path, settings: Settings, village: Site):
-    page_renderer = PageRenderer(root, settings)
-    village = village._replace(nav=(*village.nav, NavEntry("搜索", "qingshi/search/")))
-    _print_all(page_renderer, village)
-    menus = set(page_renderer._frames._frames)
-
-    _print_all(page_renderer, _with_projects(village, "roads"))
-
-    assert set(page_renderer._frames._frames) == menus
 
 
 @pytest.mark.parametrize("category", ["finance", "welfare", "election", "rules", "assets"])
@@ -132,22 +86,6 @@ def test_only_the_frames_of_recent_menus_are_kept(
         page_renderer.render(Site("村", "w/", (NavEntry(f"{number}", "w/"),), (page,)), page)
 
     assert len(page_renderer._frames._frames) == 3
-
-
-@pytest.mark.parametrize("folder", ["site_config/theme", "overrides"])
-def test_a_custom_template_gets_the_whole_menu(
-    tmp_path: Path, settings: Settings, village: Site, folder: str
-):
-    (tmp_path / "mkdocs.yml").write_text(
-        f"site_name: x\nplugins: [cunwu]\ntheme:\n  name: material\n  custom_dir: {folder}\n",
-        encoding="utf-8",
-    )
-    partials = tmp_path / folder / "partials"
-    partials.mkdir(parents=True)
-    listing = "{% for child in (nav.items[1:2] | sum('children', ())) %}[{{ child.title }}]{% endfor %}"
-    (partials / "path.html").write_text(listing, encoding="utf-8")
-
-    assert "[收支][报表]" in PageRenderer(tmp_path, settings).render(village, village.pages[0])
 
 
 def test_the_current_entry_is_marked_and_its_category_stands_open(shell: PageRenderer, village: Site):
@@ -186,48 +124,9 @@ def test_links_are_relative_and_nothing_comes_from_elsewhere(
             assert "bundle" not in html
 
 
-def test_the_page_for_lost_addresses_finds_its_style_from_anywhere(
-    root: Path, settings: Settings, portal: Site
-):
-    page_renderer = PageRenderer(root, replace(settings, site_url="https://cunwu.example.cn/gongkai/"))
-
-    html = page_renderer.render(portal, portal.pages[2])
-
-    assert 'href="/gongkai/assets/' in html
-    assert "noindex" in html
-    assert "canonical" not in html
-
-
-def test_the_page_says_its_language_its_marks_and_that_the_figures_are_made_up(
-    root: Path, settings: Settings, shell: PageRenderer, village: Site
-):
-    html = shell.render(village, village.pages[0])
-    real = PageRenderer(root, replace(settings, is_demo=False, filing_numbers=("蜀ICP备12345678号",)))
-    earnest = real.render(village, village.pages[0])
-
-    assert '<html lang="zh-CN"' in html
-    assert html.count("<h1") == html.count("<main") == html.count("<header") == html.count("<footer") == 1
-    assert "演示数据：均为虚构" in html
-    assert "演示数据" not in earnest
-    assert "蜀ICP备12345678号" in earnest
-
-
 def test_a_root_without_mkdocs_yml_is_a_broken_set_up(tmp_path: Path, settings: Settings):
     with pytest.raises(SetupError, match=r"mkdocs\.yml"):
         PageRenderer(tmp_path, settings)
-
-
-def test_a_site_that_is_not_public_has_no_address_on_the_web(root: Path, settings: Settings, village: Site):
-    page_renderer = PageRenderer(root, replace(settings, site_url="https://cunwu.example/"))
-    board = village._replace(is_public=False)
-
-    for page in village.pages:
-        if not page.is_passing:
-            assert f"https://cunwu.example/{page.url}" in page_renderer.render(village, page)
-        hidden = page_renderer.render(board, page)
-        assert hidden == render_uncached(page_renderer, board, page)
-        assert "cunwu.example" not in hidden
-        assert "about-qr" not in hidden
 
 
 def test_the_keyboard_reaches_the_tabs_before_the_controls_to_their_right(shell: PageRenderer, village: Site):

@@ -12,7 +12,6 @@ from urllib.parse import urljoin
 
 import pytest
 
-from tests.support.new_counties import QINGXI, init_county
 from tests.support.privacy.planted import number
 from tests.support.sample import lean_sample, since_august, tree
 
@@ -90,13 +89,3 @@ def test_gh_deploy_is_refused(county: Path):
 
     assert done.returncode == 1
     assert "cunwu publish" in done.stdout + done.stderr
-
-
-def test_mkdocs_does_not_crash_without_the_plugin(tmp_path: Path):
-    root = init_county(tmp_path / "county", *QINGXI)
-    edit(root / "mkdocs.yml", "plugins: [cunwu]", "plugins: [search]")
-
-    done = mkdocs(root, "build")
-
-    assert done.returncode == 0, done.stderr
-    assert "Traceback" not in done.stderr

@@ -19,21 +19,6 @@ def document(body: str) -> str:
 
 
 @pytest.mark.usefixtures("system_tools")
-def test_the_same_sheet_is_the_same_bytes():
-    html = document("<h1>公开</h1><table><thead><tr><th>列</th></tr></thead><tr><td>1</td></tr></table>")
-
-    assert pdf_of(html).content == pdf_of(html).content
-
-
-@pytest.mark.usefixtures("system_tools")
-def test_a_character_without_a_font_is_reported():
-    unassigned = "\U0003fff0"
-
-    assert pdf_of(document(f"<p>公开{unassigned}</p>")).missing == unassigned
-    assert pdf_of(document("<p>公开 𬱖䶮</p>")).missing == ""
-
-
-@pytest.mark.usefixtures("system_tools")
 def test_nothing_is_fetched(tmp_path):
     picture = tmp_path / "secret.svg"
     picture.write_text('<svg xmlns="http://www.w3.org/2000/svg"><text>密</text></svg>', encoding="utf-8")

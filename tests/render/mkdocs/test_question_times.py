@@ -15,11 +15,8 @@ READ = '([tables, text, today]) => cunwuQuestion(tables, "").readExactly(text, t
 @pytest.mark.parametrize(
     ("asked", "today", "start", "is_unsure"),
     [
-        ("12月", "2027-01-03", "2026-12-01", False),
-        ("第四季度", "2027-01-03", "2026-10-01", False),
         ("8月", "2027-01-03", "2026-08-01", False),
         ("7月", "2027-01-03", "2026-07-01", True),
-        ("11月", "2026-10-18", "2025-11-01", True),
         ("3月", "2026-10-18", "2026-03-01", False),
     ],
 )

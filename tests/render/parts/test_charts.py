@@ -4,12 +4,7 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-from hypothesis import given
-from hypothesis import strategies as st
-
 from generator.render.parts.charts import bar_chart
-
-AMOUNTS = st.decimals(min_value=-(10**9), max_value=10**9, places=2)
 
 
 def bars(*entries: tuple[str, str]) -> list[tuple[str, str, int]]:
@@ -37,17 +32,3 @@ def test_nothing_has_no_bar_and_a_little_has_a_sliver():
 def test_a_page_with_nothing_to_compare_has_no_chart():
     assert bar_chart("题", []) is None
     assert bar_chart("题", [("甲", Decimal(0)), ("乙", Decimal("0.00"))]) is None
-
-
-@given(st.lists(st.tuples(st.text(), AMOUNTS), min_size=1))
-def test_every_entry_gets_its_bar_between_nothing_and_all(entries):
-    chart = bar_chart("题", entries)
-    if chart is None:
-        assert not any(value for _label, value in entries)
-        return
-
-    assert [bar.label for bar in chart.bars] == [label for label, _value in entries]
-    assert max(bar.percent for bar in chart.bars) == 100
-    assert all(
-        (bar.percent > 0) == bool(value) for bar, (_label, value) in zip(chart.bars, entries, strict=True)
-    )

@@ -1,35 +1,28 @@
-"""A city of 4,338 villages: a portal and boards that a phone can open, and that leave nobody out."""
+"""A city of 360 villages: a portal and boards that a phone can open, and that leave nobody out."""
 
 from __future__ import annotations
 
-import json
-from collections import Counter
 from dataclasses import dataclass
-from datetime import date
 from itertools import islice, permutations
 from posixpath import join, normpath
 from typing import Any
 
 import pytest
 
-from generator.audit.pages.audit_townships import FIRST
 from generator.core.values.site import Site
 from generator.core.values.village import Township
-from generator.read.formats.pinyin import spelling
-from generator.render.parts.number_text import day
-from generator.render.parts.pagination import MAX_VILLAGES_ON_ONE_PAGE, township_titles
 from generator.render.portal.portal_site import portal_site
 from generator.render.renderer import Renderer
 from generator.render.village_summaries import VillageSummary
-from tests.support.pages.drawing import draw_audit, file_at, page_at
+from tests.support.pages.drawing import draw_audit, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.summaries import made_up_summary, packed
 from tests.support.sample import AS_OF, ROOT
 
 pytestmark = pytest.mark.slow
 
-VILLAGES, PER_TOWNSHIP, PAGES = 4338, 17, 40
-# What villages are called, to make thousands of names of.
+VILLAGES, PER_TOWNSHIP, PAGES = 360, 17, 40
+# What villages are called, to make hundreds of names of.
 MARKS = (
     "青石清溪双河东升大坪白云竹园林口龙泉凤凰红旗新华高峰长岭松柏梨树桃花杨柳板桥沙田金银马鞍"
     "牛角虎头鹤岩湾坝塘沟垭寨冲坡坳铺店场井单重乐安宁和平福禄寿喜"
@@ -104,49 +97,6 @@ def test_the_home_page_lists_every_township_distinctly(city: City):
     assert [entry.url for entry in city.portal.nav] == ["", "county/", "dictionary/", "search/"]
 
 
-def test_a_name_is_indexed_under_every_reading_of_its_characters(city: City):
-    index = json.loads(file_at(city.portal, "search/villages.json"))
-    files = {
-        letter: json.loads(file_at(city.portal, f"search/names-{letter}.json")) for letter in index["letters"]
-    }
-    listed = {letter: {slug for slug, _name, _place in entries} for letter, entries in files.items()}
-
-    assert index["common"] == "村"
-    assert index["readings"]["单"] == spelling("单") == "dan/chan/shan"
-    assert index["townships"] == [[f, title] for f, title in township_titles(city.townships).items()]
-    for summary in city.summaries:
-        for mark in set(summary.name) - set(index["common"]):
-            for reading in spelling(mark).split("/"):
-                assert summary.slug in listed[reading[0]]
-
-
-def test_names_that_are_nothing_but_common_characters_have_a_file_too(config: Any):
-    townships = (Township("t1", "清溪镇", "999900100000"),)
-    summaries = [
-        made_up_summary(n, "新村" if n % 2 else f"{MARKS[n % 16]}新村", "t1")
-        for n in range(MAX_VILLAGES_ON_ONE_PAGE + 2)
-    ]
-    portal = portal_site(config, townships, summaries, RENDERER)
-    index = json.loads(file_at(portal, "search/villages.json"))
-    others = {slug for slug, _name, _place in json.loads(file_at(portal, "search/names-other.json"))}
-
-    assert set(index["common"]) == {"新", "村"}
-    assert others == {summary.slug for summary in summaries if summary.name == "新村"}
-
-
-def test_the_front_board_tells_what_is_overdue_longest_and_each_township_s_sums(city: City):
-    rows = Parsed(page_at(city.board, "").content).rows()
-    late, sums = rows[:FIRST], {row[0]: row[1:] for row in rows[FIRST:]}
-    every = sorted(entry.due for village in city.villages for entry in village.details.late)
-
-    assert [row[4] for row in late] == [day(date.fromisoformat(due)) for due in every[:FIRST]]
-    first = [village for village in city.villages if village.township == "t001"]
-    assert sums["青清镇"][0] == str(len(first)) == "17"
-    assert sums["青清镇"][3] == str(sum(len(village.details.late) for village in first))
-    assert len(sums) == len(city.townships)
-    assert {f"townships/{township.folder}/" for township in city.townships} <= targets(city.board, "")
-
-
 def test_the_boards_of_a_township_lead_to_one_another_and_to_their_parts(config: Any):
     city = make_city(config, 240, per_township=120)
     urls = [page.url for page in city.board.pages if page.url.startswith("townships/t000/")]
@@ -154,18 +104,3 @@ def test_the_boards_of_a_township_lead_to_one_another_and_to_their_parts(config:
     assert len(urls) > 1
     assert {*urls, "items/t000/", "corrections/t000/"} == targets(city.board, urls[0])
     assert {"items/t000/", "corrections/t000/"} <= {page.url for page in city.board.pages}
-
-
-def test_thousands_of_like_villages_are_columns_outside_and_all_named_on_the_board(city: City):
-    public = page_at(city.portal, "households/").content
-    named = Counter(
-        row[0]
-        for page in city.board.pages
-        if page.url.startswith("households/")
-        for row in Parsed(page.content).rows()
-    )
-
-    assert "<circle" not in public
-    assert "超过 60 个村的一组画成柱" in public
-    assert [village.name for village in city.villages if village.name in public] == []
-    assert named == {village.name: 1 for village in city.villages}

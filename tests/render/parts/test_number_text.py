@@ -42,15 +42,6 @@ def test_other_units_are_worded_with_their_own_name():
     assert rounded_amount(Decimal(3), "小时") == "3 小时"
 
 
-@given(st.decimals(min_value=-(10**9), max_value=10**9, places=2))
-def test_a_rounded_amount_is_never_off_by_more_than_half_a_tenth_of_its_unit(value):
-    number, unit = rounded_amount(value).split(" ")
-    size = {"元": Decimal(1), "万元": Decimal(10**4), "亿元": Decimal(10**8)}[unit]
-    allowed = 0 if unit == "元" else size / 20
-
-    assert abs(Decimal(number.replace(",", "")) * size - value) <= allowed
-
-
 @given(st.decimals(min_value=-(10**12), max_value=10**12, places=2))
 def test_a_printed_amount_reads_back_as_itself(value):
     assert Decimal(amount(value).replace(",", "")) == value

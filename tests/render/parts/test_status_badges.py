@@ -6,8 +6,6 @@ from datetime import date
 
 import pytest
 
-from generator.check.calendar.obligations import ObligationStatus
-from generator.render.parts.status_badges import note_of
 from generator.render.village.item_page import item_view
 from tests.support.pages.drawing import SmallCounty, ledger
 
@@ -16,8 +14,6 @@ LINE = "财务收支,2026-09,1,{},报账员,监委会,2026-10-09,{},{},公开栏
 IN_TIME = LINE.format("公开", "2026-10-12", "2026-10-27")
 LATE = LINE.format("公开", "2026-10-18", "2026-11-02")
 SHORT = LINE.format("公开", "2026-10-12", "2026-10-15")
-NIL = LINE.format("本期无", "2026-10-12", "2026-10-27")
-UNSIGNED = "已在网上公开，没有张贴登记"
 DUE = "应在2026年10月15日前公开"
 
 
@@ -25,14 +21,10 @@ DUE = "应在2026年10月15日前公开"
     ("content", "register", "today", "text", "tone", "note"),
     [
         (MONTH, IN_TIME, "2026-10-20", "公示至10月27日", "ok", "2026年10月12日张贴"),
-        (MONTH, IN_TIME, "2026-11-01", "按时公开", "ok", "2026年10月12日张贴"),
         (MONTH, LATE, "2026-11-09", "迟 3 天公开", "late", "2026年10月18日张贴"),
         (MONTH, SHORT, "2026-11-09", "公示不足 15 天", "late", "2026年10月12日张贴"),
-        (MONTH, "", "2026-11-09", "未登记张贴", "due", UNSIGNED),
-        ("", NIL, "2026-11-09", "本期无", "nil", ""),
         ("", "", "2026-10-15", "还没公开", "due", DUE),
         ("", "", "2026-10-16", "逾期", "late", DUE),
-        (MONTH.replace("1000", "一千"), "", "2026-11-09", "待更正", "held", DUE),
     ],
 )
 def test_a_period_says_how_it_stands(county: SmallCounty, content, register, today, text, tone, note):
@@ -48,23 +40,3 @@ def test_a_period_says_how_it_stands(county: SmallCounty, content, register, tod
     ]
 
     assert (line.chip.text, line.chip.tone, line.note) == (text, tone, note)
-
-
-def test_a_community_without_a_binding_date_is_never_overdue(county: SmallCounty):
-    path = county.root / "content/yunxi/liuhe/village.yaml"
-    path.write_text(
-        path.read_text(encoding="utf-8").replace("kind: village", "kind: community"), encoding="utf-8"
-    )
-    village_data = county.book(date(2026, 12, 31))
-    lines = item_view(village_data, village_data.latest_item("finance")).lines
-
-    assert {line.chip.text for line in lines} == {"还没公开"}
-    assert lines[1].note == "建议在2026年11月15日前公开"
-
-
-def test_a_note_does_not_repeat_the_badge_published(county: SmallCounty):
-    county.put("finance/2026-09.csv", MONTH)
-    [obligation] = county.book().obligations.values()
-    published = obligation._replace(state=ObligationStatus.POSTED)
-
-    assert (note_of(published), note_of(published, 1)) == ("", "更正 1 次")

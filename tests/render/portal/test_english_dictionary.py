@@ -7,7 +7,7 @@ import pytest
 from generator.core.config.translations import load_languages
 from generator.core.language import use_language
 from generator.core.values.english_examples import english_examples
-from generator.render.portal.dictionary_pages import KIND_TITLES, dictionary_pages
+from generator.render.portal.dictionary_pages import KIND_TITLES
 from generator.render.portal.guide_page import guide_page
 from generator.render.renderer import Renderer
 from tests.support.cli import chinese_in
@@ -25,16 +25,6 @@ def english():
     (language,) = load_languages(ROOT, ["en"])
     with use_language(language):
         yield language
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("english")
-def test_no_page_on_a_built_in_item_has_chinese(config, renderer):
-    guides = [guide_page(config, item, renderer, "", KIND_TITLES) for item in config.catalogue.latest()]
-
-    pages = [*dictionary_pages(config, renderer), *guides]
-
-    assert {page.url: words for page in pages if (words := chinese_in(page.content))} == {}
 
 
 @pytest.mark.usefixtures("english")

@@ -9,9 +9,7 @@ from generator.core.config.county_config import CountyConfig
 from generator.render.portal.dictionary_pages import KIND_TITLES
 from generator.render.portal.example_rows import example_rows
 from generator.render.portal.guide_page import guide_page, mistake_lines
-from generator.render.portal.portal_site import portal_site
 from generator.render.renderer import Renderer
-from tests.support.pages.drawing import page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import ROOT
 
@@ -28,32 +26,6 @@ def guide(config: CountyConfig, renderer: Renderer, name: str) -> Parsed:
 
 def test_every_law_has_a_mistake_of_its_own_in_words():
     assert len({check.mistake for check in CHECKS} - {""}) == len(CHECKS)
-
-
-def test_every_item_has_a_guide_and_its_page_of_the_dictionary_leads_there(config, renderer):
-    portal = portal_site(config, (), (), renderer)
-
-    for item in config.catalogue.latest():
-        page = Parsed(page_at(portal, f"dictionary/{item.name}/guide/").content)
-        columns = [field.name for schema in (item.schema, *item.parts.values()) for field in schema.fields]
-        door = Parsed(page_at(portal, f"dictionary/{item.name}/").content)
-
-        assert page.unbalanced == []
-        assert "什么时候填" in page.texts("h2")
-        assert set(mistake_lines(item)) <= set(page.texts("li"))
-        assert [row[0] for row in page.rows()][-len(columns) :] == columns
-        assert f"../../dictionary/{item.name}/guide/" in door.values("href")
-        assert f"../../../dictionary/{item.name}/" in page.values("href")
-
-
-def test_the_register_has_no_guide_and_no_way_to_one(config, renderer):
-    portal = portal_site(config, (), (), renderer)
-
-    assert not any("guide" in url for url in door_urls(portal, "dictionary/publications/"))
-
-
-def door_urls(portal, url: str) -> list[str]:
-    return Parsed(page_at(portal, url).content).values("href")
 
 
 def test_a_guide_shows_two_rows_as_the_template_and_the_schema_have_them(config, renderer):

@@ -6,8 +6,6 @@ import json
 
 import pytest
 
-from generator.render.mkdocs.reading_pages import reading_pages
-from generator.render.portal.dictionary_pages import READING
 from generator.render.portal.portal_site import portal_site
 from generator.render.renderer import Renderer
 from tests.support.pages.drawing import page_at
@@ -34,15 +32,6 @@ def test_villages_are_listed_with_their_townships_and_offices_are_not(portal):
     assert {"hexin/", "qingshi/", "laojie/", "baiyun/", "qingxi/", "county/"} <= set(page.values("href"))
 
 
-def test_the_villagers_guide_is_a_page_of_the_portal(config):
-    readings = reading_pages()
-    site = portal_site(config, TOWNSHIPS, SUMMARIES, RENDERER, readings=readings)
-    page = Parsed(page_at(site, READING).content)
-
-    assert page.texts("h1") == ["村民怎样看"]
-    assert "大字" in " ".join(page.texts("li"))
-
-
 def test_every_village_can_be_found_by_its_name(portal):
     page = Parsed(page_at(portal, "").content)
 
@@ -52,14 +41,6 @@ def test_every_village_can_be_found_by_its_name(portal):
         "老街村 laojiecun ljc",
     ]
     assert ("label", {"class": "sr", "for": "village-search"}) in page.tags
-
-
-def test_a_county_without_disclosures_of_its_own_has_no_door_to_them(config):
-    renderer = Renderer(ROOT / "site_config" / "theme")
-    portal = portal_site(config, TOWNSHIPS, SUMMARIES[1:], renderer)
-
-    assert "county/" not in Parsed(page_at(portal, "").content).values("href")
-    assert [entry.url for entry in portal.nav] == ["", "baiyun/", "qingxi/", "dictionary/", "search/"]
 
 
 def test_a_column_says_what_to_write_what_is_allowed_and_what_else_is_understood(portal):

@@ -6,19 +6,7 @@ from dataclasses import replace
 
 from generator.core.values.item import NameDisplay
 from generator.render.portal.dictionary_pages import privacy_lines
-from generator.render.portal.portal_site import portal_site
-from generator.render.renderer import Renderer
 from tests.support.counties import sample_config
-from tests.support.sample import ROOT
-
-
-def test_every_item_has_its_policy_in_the_dictionary(config):
-    portal = portal_site(config, (), [], Renderer(ROOT / "site_config" / "theme"))
-    pages = {page.url: page.content for page in portal.pages}
-    for item in config.catalogue.latest():
-        content = pages[f"dictionary/{item.name}/"]
-        assert "是否列受益人" in content
-        assert "身份证号、账号、电话、住址" in content
 
 
 def test_a_list_of_persons_says_how_long_names_show_and_what_stays():

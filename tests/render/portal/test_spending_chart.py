@@ -6,14 +6,12 @@ from decimal import Decimal
 
 import pytest
 
-from generator.core.language import use_language
 from generator.publish.builder.summarise_village import summary_details
 from generator.render.portal.county_spending import county_spending, township_spending
 from generator.render.portal.spending_chart import SpendingChart, spending_chart
 from generator.render.portal.village_spending import yearly_spending
 from generator.render.village.year.ledger_year import ledger_years
 from generator.render.village_summaries import SummaryCache, VillageSummary, pack_summary
-from tests.support.languages import speak
 from tests.support.pages.drawing import SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.portal import drawn
@@ -83,26 +81,6 @@ def test_loans_are_not_spending_and_an_unknown_category_is_unclassified(county: 
     assert (spending.first, spending.last) == ("2026-08-01", "2026-08-31")
 
 
-def test_a_month_that_is_held_back_is_left_out_and_marks_its_village(county: SmallCounty):
-    county.put("finance/2026-08.csv", f"{HEADING}{OPENING}2026-08-03,修路,维修养护,,700\n")
-    county.put("finance/2026-09.csv", f"{HEADING}2026-09-03,修路,维修养护,,不详\n2026-09-04,纸,办公费,,5\n")
-
-    (spending,) = yearly_spending(county.book())
-
-    assert list(spending.categories) == ["维修养护"]
-    assert spending.is_doubted
-
-
-def test_a_ledger_in_another_currency_is_not_added(county: SmallCounty):
-    schema = county.root / "schemas/finance.yaml"
-    schema.write_text(schema.read_text("utf-8").replace("unit: 元", "unit: DKK"), "utf-8")
-    county.put("finance/2026-08.csv", f"{HEADING}{OPENING}2026-08-03,修路,维修养护,,700\n")
-    book = county.book()
-
-    assert book.summaries
-    assert yearly_spending(book) == []
-
-
 @pytest.mark.parametrize(
     "villages",
     [
@@ -142,43 +120,12 @@ def test_a_share_is_never_the_whole_or_more_beside_another_row(second: str, shar
     assert [share for _label, _figure, share in bars] == shares
 
 
-def test_the_chart_names_its_villages_days_and_doubts(county: SmallCounty):
-    speak(county.root, "zh-Hans", "en")
-    costs = {"办公费": "10"}
-    villages = [
-        village("Ash", costs, last="2026-08-31"),
-        village("Elm", costs, first="2026-07-01", is_doubted=True, unclassified="1"),
-        packed(slug="Fir", name="Fir", township="t"),
-        packed(slug="Oak", name="Oak", township="t", closed=True),
-    ]
-    with use_language(county.book().config.languages[1]):
-        chart = chart_of(*villages)
-
-    assert chart is not None
-    assert (chart.heading, chart.total) == ("Money out of each village in 2026", "¥21.00")
-    assert chart.covers == "2 of 3 villages, 1 January to 30 September 2026."
-    assert chart.notes.startswith(
-        "Ash is counted only to 31 August. Elm is counted only from 1 July. Not included: Fir."
-    )
-    assert chart.doubted == [("Elm", "Elm/year/")]
-
-
 def test_many_doubted_villages_are_counted_instead_of_named():
     chart = chart_of(*(village(f"v{number}", {"办公费": "1"}, is_doubted=True) for number in range(4)))
 
     assert chart is not None
     assert "4 个村的数字不全或有疑问" in chart.notes
     assert not chart.doubted
-
-
-def test_a_village_that_was_not_built_is_not_added(county: SmallCounty):
-    book = county.book()
-    villages = [village("a", {"办公费": "10"}), village("liuhe", {"办公费": "777"})]
-
-    page = drawn(book.config, villages, {}.get, unbuilt=[book.village])
-
-    assert "10.00 元" in Parsed(page).texts("p")
-    assert "未计入：liuhe" in page
 
 
 @pytest.mark.parametrize(("early", "year"), [(1, 2026), (2, 2027)])

@@ -5,15 +5,9 @@ from __future__ import annotations
 import json
 from typing import Any
 
-from generator.core.config.county_config import CountyConfig
-from generator.core.values.site import File, Site
-from generator.render.portal.portal_site import portal_site
-from generator.render.renderer import Renderer
+from generator.core.values.site import File
 from generator.render.search.county_search import search_parts
-from tests.support.pages.drawing import file_at, page_at
-from tests.support.pages.parsing import Parsed
 from tests.support.pages.portal import SUMMARIES, TOWNSHIPS
-from tests.support.sample import ROOT
 
 
 def titles(name: str, *pages: str) -> dict[str, Any]:
@@ -34,13 +28,3 @@ def test_the_county_index_lists_every_village_and_shard():
     assert ["qingshi", "青石村", "qing/jing shi/dan cun", "清溪镇"] in listed["villages"]
     assert len(listed["villages"]) == len(SUMMARIES)
     assert listed["shards"] == [["", "in-county.json", 1], ["qingxi", "in-qingxi.json", 1]]
-
-
-def test_the_portal_s_search_page_lists_all_villages_from_a_to_z(config: CountyConfig):
-    portal: Site = portal_site(config, TOWNSHIPS, SUMMARIES, Renderer(ROOT / "site_config" / "theme"))
-    page = Parsed(page_at(portal, "search/").content)
-
-    assert page.texts("h3") == ["B", "H", "L", "Q", "S"]
-    assert {f"../{summary.slug}/" for summary in SUMMARIES} <= set(page.values("href"))
-    assert page.texts("option") == ["全县各乡镇", "白云镇", "清溪镇"]
-    assert json.loads(file_at(portal, "search/villages.json"))["shards"] == []

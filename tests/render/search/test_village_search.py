@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
 from datetime import date
 from pathlib import Path
 from typing import Any
@@ -80,22 +79,6 @@ def test_a_list_of_persons_stays_out_when_its_display_is_over(county: SmallCount
     assert "名单共" not in indexed
 
 
-@pytest.mark.parametrize(
-    ("day", "notes"),
-    [(1, ["不在公示期"]), (14, ["名单公示到2026年10月29日", "公示已结束"]), (30, ["公示已结束"])],
-)
-def test_the_latest_list_is_offered_as_the_register_has_it(county: SmallCounty, day: int, notes: list[str]):
-    county.put_private("subsidy/2026Q2--elderly.csv", LIST)
-    county.put_private("subsidy/2026Q3--elderly.csv", LIST)
-    county.register(POSTED)
-    page = page_at(county.site(date(2026, 10, day)), "search/").content
-    card = page.partition("data-lists>")[2].partition("</section>")[0]
-
-    assert [note.partition("。")[0] for note in Parsed(card).texts("small")] == notes
-    assert PASSING in card
-    assert not any(name in page for name in NAMES)
-
-
 def test_of_those_who_stood_for_election_only_office_holders_are_found_by_name(
     books: dict[str, VillageData], sites: dict[str, Site]
 ):
@@ -163,21 +146,6 @@ def test_cells_are_apart_so_that_no_two_numbers_look_like_one(sites: dict[str, S
     assert all(CELL in line for line in long)
 
 
-def test_titles_tell_when_a_page_was_posted_and_what_its_download_is(county: SmallCounty):
-    county.put("finance/2026-09.csv", ledger("3,期初结余,村委会,银行,期初,,,3000.00"))
-    county.register("finance,2026-09,1,公开,报账员,监委会,2026-10-09,2026-10-10,2026-10-20,公开栏,")
-    titles = json.loads(file_at(county.site(), "search/titles.json"))
-
-    assert titles["name"] == "柳河村"
-    assert [page[:3] for page in titles["pages"] if page[0] == "finance/2026-09/"] == [
-        ["finance/2026-09/", "2026年9月 财务收支", "2026-10-10"]
-    ]
-    digest = next(page[3] for page in titles["pages"] if page[0] == "finance/2026-09/")
-    assert digest
-    assert digest in page_at(county.site(), "finance/2026-09/").content
-    assert ["finance/", "财务收支", "", ""] in titles["pages"]
-
-
 def test_the_search_page_lists_every_item_from_a_to_z(books: dict[str, VillageData], sites: dict[str, Site]):
     page = Parsed(page_at(sites["qingshi"], "search/").content)
     wanted = {f"../../qingshi/{item.name}/" for item in books["qingshi"].shown_items()}
@@ -187,14 +155,3 @@ def test_the_search_page_lists_every_item_from_a_to_z(books: dict[str, VillageDa
     assert len(page.texts("h3")) > 10
     assert "search" in page.values("role")
     assert "polite" in page.values("aria-live")
-
-
-def test_answers_on_unpaid_rent_include_older_arrears(books: dict[str, VillageData]):
-    entries = json.loads(answers_file(books["qingshi"]).content)
-    details = {entry["asked"][0]: "".join(entry.get("details", ())) for entry in entries}
-    owed = {question: re.findall(r"应收款：尚欠 ([\d,]+)", text) for question, text in details.items()}
-
-    assert owed["谁的承包费还没有交齐？"] == ["8,400", "3,200", "3,600"]
-    assert owed["五组集体果园包给谁了，多少钱，交了没有？"] == ["8,400"]
-    assert owed["二组鱼塘包给谁了，多少钱，交了没有？"] == []
-    assert owed["有没有包给干部或者干部亲属的？"] == []

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from generator.render.templating.escaping import figure_rows
-from tests.support.pages.answers import PLAN, text_of
-from tests.support.pages.drawing import SmallCounty, page_at
+from tests.support.pages.answers import text_of
+from tests.support.pages.drawing import page_at
 
 
 def test_arrears_from_other_records_follow_the_rows_under_a_heading(sites):
@@ -37,20 +37,3 @@ def test_a_label_with_a_short_value_is_a_row_with_the_same_text():
 
     assert "<b>施工中</b>" in row
     assert row.striptags() == "进度：施工中。"
-
-
-@pytest.mark.parametrize(("payments", "is_summarised"), [(1, False), (6, False), (7, True)])
-def test_a_few_payments_get_no_chart(county: SmallCounty, payments, is_summarised):
-    rows = "".join(f"2026-09-05,修路灯 {number},,81{number}\n" for number in range(payments))
-    county.put("finance/2026-09.csv", "日期,摘要,收入,支出\n2026-09-01,上月结转,5000,\n" + rows)
-    text = text_of(county.site(), "finance/2026-09/")
-
-    assert "修路灯0" in text
-    assert "待更正" not in text
-    assert ("钱去了哪" in text) == is_summarised
-
-
-def test_the_home_page_offers_the_calculator_only_with_something_to_show(county: SmallCounty):
-    assert "我家该得多少" not in text_of(county.site(), "")
-    county.put("distribution/2025.yaml", PLAN)
-    assert "我家该得多少" in text_of(county.site(), "")

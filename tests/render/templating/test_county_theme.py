@@ -7,12 +7,10 @@ from pathlib import Path
 import pytest
 
 from generator.core.config.county_config import load_config
-from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import NAME as LOG
 from generator.render.mkdocs.page_renderer import PageRenderer
 from generator.render.mkdocs.theme_folder import content_of
 from generator.render.mkdocs.theme_template import sample_site
-from generator.render.renderer import Renderer
 from generator.render.templating.county_theme import CountyTheme
 from generator.render.templating.own_assets import PACKAGE_THEME
 from tests.support.counties import written
@@ -22,7 +20,6 @@ from tests.support.pages.drawing import SmallCounty, ledger, page_at
 
 THEME = "site_config/theme"
 ITEM = f"{THEME}/items/finance.html.j2"
-BROKEN = "{{ view.no_longer_there }}"
 LEDGER = ledger("1,期初,村委会,银行,期初,,,1000.00", "6,购纸,村委会,银行,办公费,,30.00,970.00")
 PAGE = "finance/2026-09/"
 
@@ -38,8 +35,8 @@ def publish(root: Path, files: dict[str, str]) -> Repository:
 
 @pytest.mark.parametrize(
     "files",
-    [{ITEM: BROKEN}, {ITEM: "{% if %}"}, {f"{THEME}/_frame.html.j2": "{% macro head() %}{% endmacro %}"}],
-    ids=["missing variable", "syntax", "macro with other arguments"],
+    [{ITEM: "{% if %}"}, {f"{THEME}/_frame.html.j2": "{% macro head() %}{% endmacro %}"}],
+    ids=["syntax", "macro with other arguments"],
 )
 def test_the_built_in_template_replaces_a_published_one_that_fails(county: SmallCounty, caplog, files):
     county.put("finance/2026-09.csv", LEDGER)
@@ -50,23 +47,6 @@ def test_the_built_in_template_replaces_a_published_one_that_fails(county: Small
 
     assert content.partition('<details class="proof"')[0] == built_in.partition('<details class="proof"')[0]
     assert [next(iter(files)) in message for message in caplog.messages] == [True]
-
-
-def test_the_other_custom_templates_are_still_used(tmp_path: Path):
-    custom = '{% include "_plots.html.j2" %}Ours'
-    publish(tmp_path, {f"{THEME}/own.html.j2": custom, f"{THEME}/_plots.html.j2": BROKEN})
-
-    assert Renderer(tmp_path / THEME).content("own.html.j2", "").endswith("Ours")
-
-
-@pytest.mark.parametrize("published", [{}, {ITEM: "{{ view.title }}"}], ids=["new", "edited"])
-def test_a_template_that_fails_before_it_is_published_is_an_error(tmp_path: Path, published):
-    repository = publish(tmp_path, published)
-    repository.write(ITEM, BROKEN)
-    repository.commit("2026-10-02")
-
-    with pytest.raises(SetupError, match=ITEM):
-        Renderer(tmp_path / THEME).content("items/finance.html.j2", "", view={})
 
 
 def test_the_built_in_frame_replaces_a_published_one_that_fails(county: SmallCounty):

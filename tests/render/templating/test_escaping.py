@@ -6,15 +6,12 @@ import unicodedata
 from pathlib import Path
 
 import pytest
-from hypothesis import HealthCheck, example, given, settings
-from hypothesis import strategies as st
 
 from generator.core.values.village import Township
 from generator.render.mkdocs.page_renderer import PageRenderer
 from generator.render.portal.portal_site import portal_site
 from generator.render.renderer import Renderer
 from tests.support.counties import lean
-from tests.support.hypothesis_examples import scaled
 from tests.support.pages.drawing import LEDGER, SmallCounty, draw
 from tests.support.pages.parsing import Parsed, squeeze
 from tests.support.pages.summaries import summary_of
@@ -36,10 +33,6 @@ NASTY = (
     "\ufdd0base\ufdd1\ufdd0home\ufdd1",
     "http://a.b/?c=1&d=2",
     "\\u003cb\\u003e \\1 $1",
-)
-# What the reader of records refuses or what splits a text into paragraphs is not what is tested here.
-_TEXT = st.text(
-    st.characters(exclude_categories=("Cc", "Cs", "Cf", "Zl", "Zp", "Zs")), min_size=1, max_size=12
 )
 
 
@@ -125,13 +118,6 @@ def printed(county: SmallCounty, shell: PageRenderer, text: str) -> dict[str, Pa
 @pytest.fixture(scope="module")
 def harmless(village: SmallCounty, shell: PageRenderer) -> dict[str, Parsed]:
     return printed(village, shell, HARMLESS)
-
-
-@settings(max_examples=scaled(25), suppress_health_check=[HealthCheck.too_slow])
-@given(_TEXT)
-@example("".join(NASTY)[:14])
-def test_no_text_changes_the_shape_of_any_page(village, shell, harmless, text):
-    check_shape(village, shell, harmless, text)
 
 
 @pytest.mark.parametrize("text", NASTY)

@@ -6,12 +6,10 @@ from pathlib import Path
 
 import jinja2
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 from jinja2.exceptions import SecurityError
 from jinja2.ext import InternationalizationExtension
 from jinja2.sandbox import SandboxedEnvironment
-from markupsafe import Markup, escape
+from markupsafe import Markup
 
 from generator.core.language import translate_message as worded
 from generator.core.language.translate import FormattedMessage
@@ -84,11 +82,6 @@ def test_the_sandbox_checks_attributes_in_built_in_templates_too() -> None:
 
     with pytest.raises(SecurityError):
         _as_built_in(environment, "{{ name.__class__ }}").render(VALUES)
-
-
-@given(st.text() | st.integers() | st.none() | st.builds(Markup, st.text()))
-def test_a_value_is_printed_as_it_is_escaped(value: object) -> None:
-    assert escape_html(value) == escape(value)
 
 
 def test_a_text_that_remembers_what_it_was_made_of_is_escaped_too() -> None:

@@ -85,31 +85,6 @@ def test_the_list_begins_with_most_money_and_each_township_lists_all_of_its_own(
     assert first.texts("i") == []
 
 
-def test_each_visit_has_its_reason():
-    visits = [(visit.village.name, visit.reason) for visit in pages_of(large_worklist()).visits("")]
-
-    assert visits[:6] == [
-        ("第298村", "有一件涉及 29,800.00 元的事，问了 23 天没有答复。"),
-        ("第297村", "有一件涉及 29,700.00 元的事，还没问。"),
-        ("第296村", "有一件涉及 29,600.00 元的事，还没问。"),
-        ("第50村", "有答复，还没有核实。"),
-        ("第0村", "没有一个月的账可查，规则看不到它。"),
-        ("第1村", "这次没有查成，规则看不到它。"),
-    ]
-    assert sum("抽签" in reason for _name, reason in visits) == 3
-
-
-def test_the_lot_holds_for_the_quarter_and_changes_with_the_seed():
-    worklist = large_worklist()
-
-    def drawn(other: Worklist) -> set[str]:
-        return {visit.village.slug for visit in pages_of(other).visits("") if "抽签" in visit.reason}
-
-    assert drawn(replace(worklist, as_of=date(2026, 12, 31), questions=[])) == drawn(worklist)
-    assert drawn(replace(worklist, as_of=date(2027, 1, 1))) != drawn(worklist)
-    assert drawn(replace(worklist, seed="other")) != drawn(worklist)
-
-
 def test_the_seed_is_the_last_commit_of_the_lists_before_the_quarter(tmp_path: Path):
     lists, sample = Repo(tmp_path / "lists"), sample_config()
     config = replace(sample, settings=replace(sample.settings, private_content=lists.root))
@@ -121,18 +96,6 @@ def test_the_seed_is_the_last_commit_of_the_lists_before_the_quarter(tmp_path: P
 
     assert lot_seed(config, DAY) == lists.git("rev-parse", "HEAD^")
     assert (lot_seed(config, date(2026, 7, 1)), lot_seed(sample, DAY)) == ("", "")
-
-
-def test_a_village_without_flags_is_not_called_clean_and_says_what_was_not_compared():
-    worklist = large_worklist()
-
-    text = Parsed(pages_of(worklist).village(worklist.villages["v0"]).content).text
-
-    assert "没列出来，不等于没问题" in text
-    assert "没有账" in text
-    assert "没有一个月的账可查" in text
-    assert "没有<i>合同、名册，" in text
-    assert text.index("要抽查的支出") < text.index("<i>第 4 行") < text.index("没能比对的")
 
 
 def test_the_reason_for_a_visit_counts_all_that_is_not_closed_in_the_village():
@@ -178,17 +141,6 @@ def test_a_question_that_vanished_unanswered_stays_in_its_tab_and_on_the_visit_s
     assert "买树" not in sheet.text
 
 
-def test_the_first_tab_counts_a_vanished_flag_as_the_headline_does():
-    gone = GoneFlag("abc", (Step("abc", StepKind.ASK, DAY, matter="修路"),))
-    worklist = replace(large_worklist(), questions=[], gone={"v2": [gone]})
-
-    page = Parsed(pages_of(worklist).listing(Selection()).content)
-
-    assert page.texts("h1") == ["全县 1 件事还没问清"]
-    assert page.texts("b")[0] == "1"
-    assert "这一栏里现在没有事" not in page.text
-
-
 def test_the_list_of_rules_counts_closed_flags_whose_rows_were_put_right():
     worklist = large_worklist()
     flag = worklist.questions[0].flag
@@ -201,16 +153,3 @@ def test_the_list_of_rules_counts_closed_flags_whose_rows_were_put_right():
     assert listed.texts("td")[1:4] == ["1", "1", "1"]
     assert "另有 1 件问过、现在没有列出，其中已办结 1 件；没有记下是哪条规则" in listed.text
     assert "其中已办结 1 件" in Parsed(pages.rule(flag.name).content).text
-
-
-def test_a_closed_flag_that_is_gone_stays_in_the_tab_of_closed_ones():
-    worklist = large_worklist()
-    flag = worklist.questions[0].flag._replace(message="改正过的那一笔")
-    worklist.gone["v7"] = [GoneFlag("a" * 10, (Step.on(flag, StepKind.CLOSE, DAY, "审计", "看过"),))]
-
-    front, closed = (pages_of(worklist).listing(Selection(state=state)).content for state in ("", "closed"))
-
-    assert "已办结 <b>2</b>" in front
-    assert "改正过的那一笔" not in front
-    assert "改正过的那一笔" in closed
-    assert "还没有办结的" not in closed

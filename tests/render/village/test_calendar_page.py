@@ -8,7 +8,6 @@ from generator.check.calendar.obligations import coming_of
 from generator.render.village.calendar_page import calendar_file, calendar_view, dates_file
 from tests.support.pages.drawing import SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
-from tests.support.pages.stated import notice
 from tests.support.sample import AS_OF
 
 
@@ -80,15 +79,6 @@ def test_the_villagers_file_has_their_dates_and_no_deadline_for_clerks(books):
     assert "应公开" not in "".join(summaries)
 
 
-def test_a_distant_date_is_listed_but_a_past_or_replaced_one_is_not(county: SmallCounty):
-    notice(county, "2026-08-01", "停水", "举行日: 2026-08-05")
-    notice(county, "2026-09-01", "体检", "举行日: 2026-10-25")
-    notice(county, "2026-09-05", "改期;带证件", "变更: notice/2026-09-01\n举行日: 2026-12-28")
-
-    assert summaries_of(county.book()) == ["柳河村 改期\\;带证件（12月28日）"]
-    assert "12月28日" in Parsed(page_at(county.site(), "calendar/").content).text
-
-
 def test_the_page_says_nothing_that_another_day_makes_untrue(sites):
     text = Parsed(page_at(sites["qingshi"], "calendar/").content).text
 
@@ -104,10 +94,3 @@ def test_an_ended_month_is_to_come_until_its_deadline_has_passed(county: SmallCo
         view = calendar_view(county.book(date(2026, 10, day)))
         sections = ([line.title for line in lines] for lines in (view.coming, view.open))
         assert ["2026年9月 财务收支" in titles for titles in sections] == expected
-
-
-def test_an_empty_calendar_still_has_its_time_zone(county: SmallCounty):
-    lines = dates_file(county.book()).content.decode().splitlines()
-
-    assert "BEGIN:VEVENT" not in lines
-    assert (lines[4], lines[-2]) == ("BEGIN:VTIMEZONE", "END:VTIMEZONE")

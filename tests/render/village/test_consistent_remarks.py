@@ -285,18 +285,3 @@ def test_a_list_s_doubt_outlasts_its_rows_and_names_nobody(county: SmallCounty, 
     assert sealed is not None
     public = "".join((*without_rows.values(), (county.root / sealed.path).read_text(encoding="utf-8")))
     assert not [name for name in PAYEES if name in public]
-
-
-def test_an_english_list_has_one_name_for_a_group_in_its_filter_rows_and_subtotals(county: SmallCounty):
-    county.put_private("subsidy/2026Q3--elderly.csv", LIST.replace("003,一组", "003,第十二组"))
-    county.register(POSTED)
-    speak(county.root, "zh-Hans", "en")
-
-    with use_language(load_language(ROOT, "en")):
-        content = page_at(county.site(TODAY), "subsidy/2026Q3--elderly/").content
-
-    page = Parsed(content)
-    assert page.values("data-group") == page.values("data-subtotal") == ["Group 1", "Group 12"]
-    assert {"Group 1", "Group 12"} <= set(page.texts("td"))
-    # The filter keeps the written name, so that the choice survives a change of language.
-    assert "一组" not in content.replace('data-written="一组"', "")

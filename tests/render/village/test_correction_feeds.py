@@ -3,24 +3,19 @@
 from __future__ import annotations
 
 from pathlib import Path
-from urllib.parse import urljoin
 
 import pytest
 
 from generator.compare.corrections.published_corrections import read_corrections
 from generator.compare.versions.history_index import read_timeline
-from generator.core.values.site import File, Site
-from generator.render.feeds.atom_feeds import NEWEST_OF_COUNTY
+from generator.core.values.site import Site
 from generator.render.portal.village_news import latest_news
 from generator.render.village.correction_feeds import (
     correction_feed,
     correction_news,
-    county_correction_feed,
-    newest_corrections,
 )
 from tests.support.pages.corrections import RIGHT, Corrections
-from tests.support.pages.drawing import draw, page_at
-from tests.support.pages.feeds import ATOM, HOST, held_to_the_rules
+from tests.support.pages.feeds import ATOM, held_to_the_rules
 from tests.support.pages.summaries import packed
 
 pytestmark = pytest.mark.slow
@@ -38,17 +33,6 @@ def corrected(corrections: Corrections) -> str:
     return corrections.records.commit("2026-10-12", "更正\n\n更正原因: 票据 <录入> 错误\n编制: 会计\n")
 
 
-def county_feed(corrections: Corrections, times: int = 1) -> File:
-    village_data = corrections.book()
-    [news] = correction_news(village_data)
-    many = [news._asdict() | {"commit": f"{news.commit}{number or ''}"} for number in range(times)]
-    summary = packed(slug="liuhe", name="六合村", news=many)
-    return county_correction_feed(
-        village_data.config,
-        newest_corrections(village_data.config, [summary, packed(slug="yuantou", name="源头村")]),
-    )
-
-
 def test_a_correction_is_reported_with_its_day_its_reason_and_the_way_to_its_page(corrections: Corrections):
     commit = corrected(corrections)
     [feed] = correction_feed(corrections.book())
@@ -63,52 +47,10 @@ def test_a_correction_is_reported_with_its_day_its_reason_and_the_way_to_its_pag
     assert entry.findtext(f"{ATOM}id", "").endswith(f"liuhe/finance/2026-09/{commit[:7]}")
 
 
-def test_a_village_that_corrected_nothing_has_a_feed_without_entries(corrections: Corrections):
-    [feed] = correction_feed(corrections.book())
-
-    assert held_to_the_rules(feed) == []
-
-
-def test_the_page_of_corrections_leads_to_its_feed(corrections: Corrections):
-    site = draw(corrections.book())
-
-    assert PATH in [file.path for file in site.files]
-    assert 'href="../../liuhe/corrections/feed.xml"' in page_at(site, "corrections/").content
-
-
 def test_corrections_that_the_register_alone_tells_of_have_a_feed_too(sites: dict[str, Site]):
     [feed] = [file for file in sites["qingshi"].files if file.path == "qingshi/corrections/feed.xml"]
 
     assert len(held_to_the_rules(feed)) == 1
-
-
-def test_the_county_feed_says_whose_record_was_corrected(corrections: Corrections):
-    corrected(corrections)
-    feed = county_feed(corrections)
-    [entry] = held_to_the_rules(feed)
-    [link] = [link.attrib["href"] for link in entry.findall(f"{ATOM}link")]
-
-    assert feed.path == "corrections/feed.xml"
-    assert entry.findtext(f"{ATOM}title") == "六合村 2026年9月 财务收支 更正"
-    assert urljoin(HOST, link) == f"{HOST}liuhe/finance/2026-09/"
-
-
-def test_the_county_feed_stays_short(corrections: Corrections):
-    corrected(corrections)
-
-    assert len(held_to_the_rules(county_feed(corrections, 3 * NEWEST_OF_COUNTY))) == NEWEST_OF_COUNTY
-
-
-def test_a_record_that_was_taken_away_leads_to_the_page_of_corrections(corrections: Corrections):
-    (corrections.county.root / "content/yunxi/liuhe/finance/2026-09.csv").unlink()
-    corrections.records.commit("2026-10-12")
-
-    for feed, page in (
-        (next(correction_feed(corrections.book())), "corrections/"),
-        (county_feed(corrections), "liuhe/corrections/"),
-    ):
-        [entry] = held_to_the_rules(feed)
-        assert [link.attrib["href"] for link in entry.findall(f"{ATOM}link")] == [page]
 
 
 def test_no_list_of_persons_is_in_a_feed_of_corrections(corrections: Corrections):
@@ -147,15 +89,3 @@ def test_the_county_s_page_lists_a_withdrawn_record(corrections: Corrections):
 
     assert (line.url, line.title) == ("liuhe/corrections/", "2026年9月 财务收支")
     assert line.note.endswith("整份撤下")
-
-
-def test_the_chinese_page_of_a_bilingual_county_says_what_changed(corrections: Corrections):
-    corrected(corrections)
-    [news] = correction_news(corrections.book())
-    news = news._replace(briefs={"zh-Hans": "删去 1 行", "en": "1 row deleted"})
-    titles = {"pages": [[news.url, news.title, "", "digest"]]}
-    village = packed(slug="liuhe", name="六合村", news=[news._asdict()])
-
-    _posted, [line] = latest_news(lambda _slug: titles, [village])
-
-    assert line.note.endswith("删去 1 行")

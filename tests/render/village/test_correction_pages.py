@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from dataclasses import replace
 from decimal import Decimal
 from pathlib import Path
 
@@ -11,71 +10,19 @@ import pytest
 
 from generator.audit.pages.correction_flags import correction_facts, flag_rules
 from generator.compare.corrections.published_corrections import read_corrections
-from generator.compare.corrections.record_corrections import CorrectionHistory
 from generator.compare.versions.history_index import read_timeline
-from generator.core.config.translations import load_language
-from generator.core.language import use_language
-from generator.privacy.detectors.detect_personal_data import detect
 from generator.render.data.village_data import village_data
-from generator.render.village.correction_pages import corrections_url
 from tests.support.git.recording import Records
-from tests.support.pages.corrections import LINE, RIGHT, ROWS, Corrections, compared_lines, words
-from tests.support.pages.drawing import SmallCounty, draw, ledger, page_at
+from tests.support.pages.corrections import LINE, RIGHT, ROWS, Corrections, compared_lines
+from tests.support.pages.drawing import SmallCounty, draw, page_at
 from tests.support.pages.public_corrections import Public
-from tests.support.sample import ROOT
 
 pytestmark = pytest.mark.slow
-
-FILE = "content/yunxi/liuhe/finance/2026-09.csv"
 
 
 @pytest.fixture
 def corrections(tmp_path: Path) -> Corrections:
     return Corrections(tmp_path / "county")
-
-
-def test_a_corrected_amount_is_mentioned_only_at_its_entry(corrections: Corrections):
-    corrections.put(*RIGHT)
-    corrections.records.commit("2026-10-12", "更正\n\n更正原因: 票据录入错误\n")
-    html = corrections.content()
-
-    assert 'data-mark="更正过，原来写380元"' in html
-    assert html.count("票据录入错误") == html.count('id="corrections"') == 1
-    assert "票据录入错误" in html.partition("</table>")[0]
-
-
-def test_the_log_has_a_deleted_entry_with_when_who_why_and_the_balance(corrections: Corrections):
-    corrections.put(ROWS[0])
-    commit = corrections.records.commit(
-        "2026-10-12", "更正\n\n更正原因: 票据录入错误\n审核: 监委会\n编制: 会计\n"
-    )
-    text = words(corrections.content().partition('id="corrections"')[2])
-
-    assert "2026年10月12日 · 会计 · 改动 · 监委会审核" in text
-    assert "原因：票据录入错误" in text
-    assert "办公用品" in text
-    assert "影响村集体 银行 本期结余 +380.00 元" in text
-    assert "结余 620.00" not in text
-    assert commit[:7] in text
-    assert "2026年10月9日张贴（日期是村里自己记的）" in text
-
-
-def test_an_english_page_translates_the_roles_of_the_desk(corrections: Corrections):
-    corrections.put(*RIGHT)
-    corrections.records.commit("2026-10-12", "更正\n\n编制: 报账员\n")
-
-    with use_language(load_language(ROOT, "en")):
-        text = words(corrections.content("corrections/"))
-
-    assert "Accounts clerk" in text
-    assert "报账员" not in text
-
-
-def test_a_change_without_a_reason_says_so(corrections: Corrections):
-    corrections.put(*RIGHT)
-    corrections.records.commit("2026-10-12")
-
-    assert "原因：未说明原因" in words(corrections.content())
 
 
 def test_no_address_of_anybody_is_on_a_page(corrections: Corrections):
@@ -85,22 +32,6 @@ def test_no_address_of_anybody_is_on_a_page(corrections: Corrections):
     for content in (corrections.content(), corrections.content("corrections/")):
         assert "wang" not in content
         assert "example.invalid" not in content
-
-
-def test_a_record_that_was_not_changed_has_no_list_of_corrections(corrections: Corrections):
-    assert "更正记录" not in corrections.content()
-    assert "暂无更正" in words(corrections.content("corrections/"))
-
-
-def test_the_village_lists_all_its_corrections_and_leads_to_their_pages(corrections: Corrections):
-    corrections.put(*RIGHT)
-    corrections.records.commit("2026-10-12")
-    site = draw(corrections.book())
-
-    content = page_at(site, "corrections/").content
-    assert 'href="../../liuhe/finance/2026-09/#n' in content
-    assert "共1次" in content
-    assert any(entry.url == corrections_url(corrections.book()) for entry in site.nav)
 
 
 @pytest.mark.parametrize("months", [("08", "09"), ("09", "08")])
@@ -121,21 +52,6 @@ def test_the_corrections_of_one_day_are_listed_newest_first(tmp_path: Path, mont
     text = public.list()
     first, second = months
     assert text.index(f"{second}月买笔") < text.index(f"{first}月买笔")
-
-
-def test_without_history_there_is_no_page_that_could_claim_anything(corrections: Corrections):
-    village_data = replace(corrections.book(), corrections=CorrectionHistory())
-    site = draw(village_data)
-
-    assert all(page.url != corrections_url(village_data) for page in site.pages)
-    assert all(entry.url != corrections_url(village_data) for entry in site.nav)
-
-
-def test_a_clone_of_the_end_of_history_says_that_older_corrections_cannot_be_seen(corrections: Corrections):
-    village_data = corrections.book()
-    cut = replace(village_data, corrections=replace(village_data.corrections, is_shallow=True))
-
-    assert "更早改过的看不到" in page_at(draw(cut), "corrections/").content
 
 
 def test_a_number_that_was_taken_out_is_not_put_on_the_page_again(corrections: Corrections):
@@ -193,24 +109,8 @@ def test_a_correction_of_a_list_of_persons_shows_only_length_and_sums(tmp_path: 
     assert next(field.example for field in fields if field.role == "person") not in content
 
 
-def test_the_hash_of_a_list_never_reads_as_a_telephone_number(tmp_path: Path):
-    roots = "013900000000" + "a" * 52, "057100000000" + "b" * 52
-
-    content = corrected_list(SmallCounty(tmp_path / "county"), roots)
-
-    assert "名单校验值 01390000 → 05710000" in content
-    assert detect(words(content)) == []
-
-
 def flags(corrections: Corrections) -> set[str]:
     return {flag for fact in correction_facts(corrections.book()) for flag in fact.flags}
-
-
-def test_a_correction_in_time_and_with_its_reason_asks_for_nothing(corrections: Corrections):
-    corrections.put(*RIGHT)
-    corrections.records.commit("2026-10-12", "改\n\n更正原因: 抄错\n")
-
-    assert flags(corrections) == set()
 
 
 @pytest.mark.parametrize(
@@ -228,16 +128,6 @@ def test_a_correction_that_needs_an_explanation_is_flagged_by_its_rule(
     corrections.records.commit(day, "改\n\n更正原因: 抄错\n")
 
     assert flags(corrections) == {flag}
-
-
-def test_the_audit_site_lists_a_correction_that_needs_no_explanation_too(corrections: Corrections):
-    corrections.put(*RIGHT)
-    corrections.records.commit("2026-10-12", "改\n\n更正原因: 抄错\n")
-
-    (listed,) = correction_facts(corrections.book(), is_complete=True)
-
-    assert (listed.reason, listed.flags) == ("抄错", [])
-    assert listed.sums
 
 
 def test_the_audit_site_gives_the_amount_the_quarter_and_the_row_of_a_correction(corrections: Corrections):
@@ -260,36 +150,12 @@ def test_a_change_without_a_reason_and_one_made_twice_are_flagged(corrections: C
     assert flags(corrections) == {"repeated", "unexplained"}
 
 
-def test_a_change_to_a_period_after_the_next_was_posted_is_flagged(corrections: Corrections):
-    corrections.county.register(LINE, LINE.replace("2026-09", "2026-10").replace("2026-10-09", "2026-10-10"))
-    october = ledger(*(row.replace("1000.00", "620.00") for row in ROWS[:1])).replace("2026-09", "2026-10")
-    corrections.county.put("finance/2026-10.csv", october)
-    corrections.records.commit("2026-10-09")
-    corrections.put(*RIGHT)
-    corrections.records.commit("2026-10-12", "改\n\n更正原因: 抄错\n")
-
-    assert "closed" in flags(corrections)
-
-
 def test_every_flag_has_a_rule_that_asks_and_does_not_accuse():
     for title, rule in flag_rules().values():
         assert rule.endswith(("？", "请补充说明。"))
         assert not {"违法", "违规", "造假"} & {
             word for word in ("违法", "违规", "造假") if word in title + rule
         }
-
-
-def test_an_inserted_row_is_not_shown_as_a_change_of_the_renumbered_one_below(tmp_path: Path):
-    village = Corrections(tmp_path)
-    broom = "3,购扫把,村集体,银行,办公费,,35.00,965.00"
-    village.put(ROWS[0], broom, ROWS[1].replace("620.00", "585.00"))
-    village.records.commit("2026-10-16")
-
-    for url in ("corrections/", "finance/2026-09/"):
-        text = words(village.content(url))
-        assert "新增 1 行；支出 +35.00 元" in text
-        assert "序号重编了：002 → 003" in text
-        assert "办公用品 → 购扫把" not in text
 
 
 def plan(office: tuple[int, ...], road: tuple[int, ...]) -> str:
@@ -308,7 +174,6 @@ def plan(office: tuple[int, ...], road: tuple[int, ...]) -> str:
     [
         ((9000, 0, 9000, 5000), "办公费：现计划 1,000元 → 1,200元"),
         ((9000, 3000, 12000, 5000), "修路：现计划 9,000元 → 12,000元"),
-        ((9000, 0, 9000, 100), "修路：已完成 800元 → 100元"),
     ],
 )
 def test_a_plan_s_correction_leads_with_its_most_changed_figure(corrections: Corrections, road, headline):

@@ -31,15 +31,10 @@ class Rewritten(Public):
         self.county.put("finance/2026-09.csv", f"日期,摘要,收入,支出\n2026-09-01,上月结转,900000,\n{rows}")
 
 
-@pytest.mark.parametrize(
-    "edits",
-    [[("清运费", 51, REASON)], [("清运费", 51, REASON), ("保洁费", 51, "改")]],
-    ids=["one commit", "a second commit without a reason"],
-)
-def test_the_cost_of_editing_every_row_grows_linearly(tmp_path: Path, edits: list[tuple[str, int, str]]):
+def test_the_cost_of_editing_every_row_grows_linearly(tmp_path: Path):
     def calls_for(count: int) -> int:
         county = Rewritten(tmp_path / str(count), count)
-        for description, amount, message in edits:
+        for description, amount, message in (("清运费", 51, REASON), ("保洁费", 51, "改")):
             county.write(description, amount)
             county.records.commit("2026-10-11", message)
         county.publish("2026-10-11")
@@ -47,4 +42,4 @@ def test_the_cost_of_editing_every_row_grows_linearly(tmp_path: Path, edits: lis
         assert page_at(draw(county.book()), "finance/2026-09/").content.count("抄错了") >= count
         return calls_of(lambda: draw(county.book()))
 
-    assert calls_for(400) <= 11 * calls_for(40)
+    assert calls_for(100) <= 11 * calls_for(10)

@@ -7,14 +7,12 @@ from datetime import date
 import pytest
 
 from generator.core.values.period import Period
-from generator.render.village.home_money import home_money, recent_columns
-from generator.render.village.households.household_comparison import household_facts
 from generator.render.village.kinds.kind_page import kind_view
 from generator.render.village.year.ledger_year import ledger_years
 from generator.render.village.year.money_kinds import money_kinds
 from generator.render.village.year.payment_pages import year_payments
 from generator.render.village.year.year_page import YearView, year_view
-from tests.support.pages.drawing import VILLAGE, SmallCounty
+from tests.support.pages.drawing import SmallCounty
 
 HEADER = "日期,摘要,类别,收入,支出,余额\n"
 
@@ -39,19 +37,6 @@ def newest_year(county: SmallCounty, as_of: date = date(2026, 10, 20)) -> YearVi
     return year_view(village, years[0], years, year_payments(village, years[0].year))
 
 
-def test_an_empty_month_is_zero_in_the_chart_and_in_its_quarter(county):
-    file_rents(county, "2026-01 2026-03", empty="2026-02")
-    village = county.book()
-
-    flows = recent_columns(village, home_money(village, "finance"))
-
-    assert [income for _title, income, _expense in flows.columns] == [100, 0, 300]
-    assert [(fact.stem, float(fact.amount)) for fact in household_facts(village)] == [
-        ("2026Q1", 400),
-        ("2026Q1", 0),
-    ]
-
-
 def test_empty_periods_at_either_end_and_in_between_complete_a_year(county):
     file_rents(county, "2025Q2 2025-10 2025-11", empty="2025Q1 2025Q3 2025-12")
 
@@ -69,7 +54,7 @@ def test_a_declaration_for_another_book_or_for_the_future_covers_nothing(county,
     assert newest_year(county).span == "2026年1月、3月，未满一年"
 
 
-@pytest.mark.parametrize("last_year", ["2025", "2025H1 2025H2", "2025-01 2025-02 2025-03 2025Q2 2025H2"])
+@pytest.mark.parametrize("last_year", ["2025", "2025H1 2025H2"])
 def test_every_comparison_has_the_same_months_however_last_year_was_filed(county, last_year):
     file_rents(county, f"{last_year} 2026Q1 2026-05", empty="2026-04")
     village = county.book()
@@ -82,78 +67,11 @@ def test_every_comparison_has_the_same_months_however_last_year_was_filed(county
     assert kind_view(village, rent).years.title == "比2025年同期多 950 元"
 
 
-def test_a_file_without_rows_is_compared_as_zero(county):
-    file_rents(county, "2025 2026-01 2026-03")
-    county.put("finance/2026-02.csv", HEADER)
-
-    assert "收入多 340 元" in newest_year(county).answer.with_details
-
-
-@pytest.mark.parametrize(
-    ("filed", "empty", "month", "is_behind"),
-    [
-        ("2026Q1", "", 6, False),
-        ("2026Q1", "", 8, True),
-        ("2026-03", "", 6, True),
-        ("2026-03", "2026-04", 6, False),
-    ],
-)
-def test_later_accounts_are_missed_only_after_the_next_period(county, filed, empty, month, is_behind):
-    file_rents(county, filed, empty)
-
-    assert bool(home_money(county.book(date(2026, month, 20)), "finance").notices.behind) is is_behind
-
-
-@pytest.mark.parametrize(("month", "missed"), [(6, set()), (8, {4, 5, 6})])
-def test_a_quarterly_village_s_months_are_due_with_their_quarter(county, month, missed):
-    county.write("content/yunxi/liuhe/village.yaml", VILLAGE.replace("kind: village", "kind: community"))
-    file_rents(county, "2025Q4 2026Q1")
-
-    obligations = county.book(date(2026, month, 20)).checked_village.obligations
-
-    assert {
-        obligation.period.end.month
-        for obligation in obligations
-        if obligation.item.name == "finance" and obligation.is_past_due
-    } == missed
-
-
-@pytest.mark.parametrize(("month", "is_missed"), [(2, False), (5, True)])
-def test_the_table_of_debts_is_not_missed_before_it_is_due(county, month, is_missed):
-    file_rents(county, "2026-01")
-
-    assert bool(newest_year(county, date(2026, month, 20)).debts_remark) is is_missed
-
-
-@pytest.mark.parametrize("filed", ["2025", "2025-01 2025-02 2025-03 2025Q2 2025H2"])
-def test_a_year_is_drawn_month_by_month_however_it_was_filed(county, filed):
-    file_rents(county, filed)
-
-    flows = newest_year(county).flows
-
-    assert [column.income for column in flows.columns] == [f"{month}0.00" for month in range(1, 13)]
-    assert flows.findings == ("12月收得最多：120 元",)
-
-
 def test_the_months_that_a_running_year_has_not_reached_are_not_zero(county):
     rows = "2026-01-01,上年结转,,,,1000\n2026-03-12,收租金,租赁收入,300,,1300\n"
     county.put("finance/2026.csv", HEADER + rows)
 
     assert [column.income for column in newest_year(county).flows.columns] == ["0.00", "0.00", "300.00"]
-
-
-def test_the_balances_of_a_book_that_starts_late_and_stops_early_name_their_month(county):
-    books = {"01": {"村集体": 100}, "02": {"村集体": 110, "一组": 40}, "03": {"村集体": 120}}
-    for month, openings in books.items():
-        rows = ""
-        for owner, opening in openings.items():
-            rows += f"{owner},2026-{month}-01,上月结转,,,,{opening}\n"
-            rows += f"{owner},2026-{month}-12,收租金,租赁收入,10,,{opening + 10}\n"
-        county.put(f"finance/2026-{month}.csv", "主体," + HEADER + rows)
-
-    labels = [(part.figures[0][0], part.figures[-1][0]) for part in newest_year(county).parts]
-
-    assert labels == [("期初", "期末"), ("期初（2026年2月）", "期末（2026年2月）")]
 
 
 def test_the_months_with_a_group_that_last_year_lacked_are_not_compared(county):

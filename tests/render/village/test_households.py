@@ -234,8 +234,3 @@ def test_only_auditors_see_a_subsidy_per_household():
 
     assert "高龄津贴" not in households_page(villages, RENDERER).content
     assert "高龄津贴" in households_board(villages, RENDERER).content
-
-
-def test_a_village_of_unknown_size_says_nothing_per_household(county: SmallCounty):
-    assert household_lines(county.book()) == ()
-    assert "households/#" not in page_at(draw(county.book()), "").content

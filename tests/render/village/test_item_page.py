@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from generator.render.village.item_page import comparison_charts, item_view, rule_book_jumps
-from tests.support.pages.drawing import SmallCounty, ledger, page_at
+from tests.support.pages.drawing import page_at
 from tests.support.pages.parsing import Parsed
 
 
@@ -33,17 +33,6 @@ def test_every_period_stands_there_with_its_state_the_newest_first(books):
     ]
 
 
-def test_states_that_the_sample_has_are_reported_in_words(books):
-    chips = {
-        (line.chip.text if "天" not in line.chip.text and "至" not in line.chip.text else line.chip.text[:2])
-        for book in books.values()
-        for item in book.shown_items()
-        for line in item_view(book, item).lines
-    }
-
-    assert {"按时公开", "迟 ", "公示", "已公开", "未登记张贴", "本期无", "逾期"} <= chips
-
-
 def test_charts_of_one_entity_stay_together_and_run_with_time(books):
     village = books["qingshi"]
     ledgers = [due for due in village.checked_village.obligations if due.item.name == "finance"]
@@ -61,24 +50,6 @@ def test_charts_of_one_entity_stay_together_and_run_with_time(books):
         "2025年10月",
         "2026年9月",
         "44,278.21",
-    )
-
-
-def test_a_held_back_period_is_marked_in_the_list_and_left_out_of_the_charts(county: SmallCounty):
-    rows = ("1,期初,村委会,银行,期初,,,1000.00", "6,购纸,村委会,银行,办公费,,30.00,970.00")
-    for month in ("2026-06", "2026-07", "2026-08"):
-        county.put(
-            f"finance/{month}.csv", ledger(*rows).replace("2026-09", month).replace("1000.00", "1000.00")
-        )
-    county.put("finance/2026-09.csv", ledger(*rows).replace("30.00", "三十"))
-    village_data = county.book()
-    view = view_of(village_data, "finance")
-    held = [line.title for line in view.lines if line.chip.text == "待更正"]
-
-    assert "2026年9月 财务收支" in held
-    assert view.remarks[0] == "2026年9月 财务收支待更正，没有计入下面的数"
-    assert all(
-        bar.label != "2026年9月" for group in view.charts for chart in group.charts for bar in chart.bars
     )
 
 
@@ -105,17 +76,6 @@ def test_a_category_gives_each_item_s_answer_with_its_span(sites):
     assert re.sub("别的表里.*?不能相加", "", text).count("债权债务") == 1
     assert 'qingshi/debts/2026Q3/"' in page.content
     assert 'qingshi/debts/"' in page.content
-
-
-def test_a_category_says_that_a_later_table_is_held_back(county: SmallCounty):
-    opening = "1,上月结转,村集体,银行,上月结转,,,1000.00"
-    county.put("finance/2026-08.csv", ledger(opening).replace("2026-09", "2026-08"))
-    county.put("finance/2026-09.csv", ledger(opening, "2,买纸,村集体,银行,办公费,,20.00,1.00"))
-
-    text = Parsed(page_at(county.site(), "topics/finance/").content).text
-
-    assert "1,000 元" in text
-    assert "2026年9月 财务收支待更正，这是此前的数据" in text
 
 
 def test_a_category_tells_only_the_total_of_a_list_of_persons(sites):

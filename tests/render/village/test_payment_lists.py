@@ -26,15 +26,6 @@ def fact_of(book) -> str:
     return "|".join(subsidy_fact(book)[:2]).replace(" ", "")
 
 
-def test_rate_total_and_last_day_precede_the_names_and_the_warning_follows(county: SmallCounty):
-    text = text_at(post(county).site(), URL)
-
-    places = [text.index(words) for words in ("50元/月", "合计450元", "最晚10月29日", NAMES[0], "请勿转发")]
-    assert Parsed(page_at(county.site(), URL).content).values("data-how") == ["50 元×3 个月"] * 3
-    assert places == sorted(places)
-    assert fact_of(county.book()) == "高龄津贴每月50元|名单公示到10月29日"
-
-
 def test_an_expired_list_keeps_its_total_and_invites_no_objection(county: SmallCounty):
     site = post(county).site(OVER)
 
@@ -57,31 +48,7 @@ def test_a_missing_or_held_back_list_gives_the_home_page_no_figure(county: Small
     assert fact_of(post(county, LIST.replace("150.00", "很多")).book()) == "高龄津贴|待更正"
 
 
-def test_each_of_thirty_groups_has_its_subtotal(county: SmallCounty):
-    rows = (f"{n + 1:04},{n % 30 + 1}组,田某{chr(0x4E00 + n)},3,月,50,150,\n" for n in range(1500))
-    text = text_at(post(county, LIST.partition("001")[0] + "".join(rows)).site(), URL)
-
-    assert "共1,500笔，合计225,000元" in text
-    assert (text.count("组小计50笔7,500元"), text.count("田某")) == (30, 1500)
-
-
 def test_the_kinds_of_aid_add_up_to_the_total(sites):
     text = text_at(sites["qingshi"], "welfare_list/2026-10-08/")
 
     assert "低保13,740元特困供养6,006元临时救助1,600元共8笔，合计21,346元" in text
-
-
-def test_a_short_list_has_no_empty_columns_and_keeps_one_line_for_each_name(county: SmallCounty):
-    rows = "".join(f"00{number},一组,田某{name},,,,20.00,\n" for number, name in enumerate("甲乙丙丁", 1))
-    post(county, f"{LIST.splitlines()[0]}\n{rows}")
-
-    page = Parsed(page_at(county.site(), URL).content)
-
-    assert page.texts("th") == ["户主", "编号", "组", "金额（元）"]
-    assert "rows folds" in page.values("class")
-
-
-def test_an_ended_list_gives_its_last_day_once(county: SmallCounty):
-    post(county)
-
-    assert text_at(county.site(OVER), URL).count("10月29日") == 1

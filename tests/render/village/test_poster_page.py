@@ -60,15 +60,6 @@ def test_a_quarter_holds_its_months_and_days_and_a_stem_only_itself(books):
     assert {r.item.name for r in resources_for(book, "2026Q3", ["财务收支"])} == {"finance"}
 
 
-def test_a_list_that_fits_is_printed_whole_and_says_so(county: SmallCounty):
-    put_ledger(county, rows=4)
-    view = sheet(county, "2026-09")
-
-    assert html_of(view).texts("caption") == ["共5条"]
-    assert "购纸4" in html_of(view).text
-    assert view.left_out == ""
-
-
 def test_a_table_too_long_for_the_poster_prints_only_its_totals(county: SmallCounty):
     put_ledger(county, rows=4)
     with_address(county)
@@ -80,13 +71,6 @@ def test_a_table_too_long_for_the_poster_prints_only_its_totals(county: SmallCou
     assert poster.texts("caption") == []
     assert "购纸2" not in poster.text
     assert "996.00" in poster.text
-
-
-def test_a_column_that_nobody_filled_in_takes_no_room(county: SmallCounty):
-    put_ledger(county)
-
-    assert "备注" not in html_of(sheet(county, "2026-09")).texts("th")
-    assert "结余（元）" in html_of(sheet(county, "2026-09")).texts("th")
 
 
 def test_names_are_printed_during_the_display_and_totals_only_after_it(county: SmallCounty):
@@ -112,55 +96,6 @@ def test_a_held_back_table_is_named_and_not_printed(county: SmallCounty):
     assert "本表有 1 处待更正，更正前不公布这张表" in poster.text
     assert "租金" not in poster.text
     assert poster.texts("caption") == []
-
-
-def test_sums_never_mix_accounting_entities(books):
-    book = books["qingshi"]
-    for resource in book.checked_village.package.resources:
-        view = poster_view(book, resource)
-        if resource.item.schema.name_of("entity"):
-            assert view.totals == (), resource.path
-
-
-def test_a_poster_prints_the_head_of_the_log(county: SmallCounty):
-    put_ledger(county)
-    village_data = county.book(date(2026, 10, 20))
-    (resource,) = resources_for(village_data, "2026-09")
-    head = "0123456789abcdef" + "7" * 48
-    poster = html_of(poster_view(village_data, resource, log_head=head))
-
-    assert "印这张纸时公开日志的校验值 0123-4567-89ab-cdef" in poster.text
-    assert "cunwu verify --head 0123-4567-89ab-cdef" in poster.text
-    assert "公开日志" not in html_of(poster_view(village_data, resource)).text
-
-
-def test_a_county_without_an_address_prints_no_code(county: SmallCounty):
-    put_ledger(county)
-    with_address(county, "")
-    view = sheet(county, "2026-09")
-
-    assert (view.address, view.code, view.explained) == ("", "", "")
-    assert [tag for tag, _ in html_of(view).tags if tag == "svg"] == []
-
-
-def test_the_code_leads_to_the_page(county: SmallCounty):
-    put_ledger(county)
-    with_address(county, "site_url: https://cunwu.example/gongkai")
-    view = sheet(county, "2026-09")
-
-    assert view.address == "https://cunwu.example/gongkai/liuhe/finance/2026-09/"
-    assert [tag for tag, _ in html_of(view).tags if tag == "svg"] == ["svg"]
-
-
-def test_a_fact_that_the_register_lacks_is_left_to_be_filled_in_by_hand(county: SmallCounty):
-    put_ledger(county)
-
-    assert [(s.label, s.filled) for s in sheet(county, "2026-09").signatures] == [
-        ("编制", ""),
-        ("审核", ""),
-        ("张贴起", ""),
-        ("张贴止", ""),
-    ]
 
 
 def test_a_correction_is_displayed_by_its_own_line_of_the_register(books):

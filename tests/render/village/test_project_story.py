@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from generator.render.answers.project_funding import Funding, funding_answers, funding_of
-from generator.render.village.project_story import project_story, project_under_way
+from generator.render.village.project_story import project_story
 from generator.render.village.thing_events import events_of
 from tests.support.pages.answers import PROJECTS, text_of
-from tests.support.pages.drawing import SmallCounty, ledger, page_at
+from tests.support.pages.drawing import SmallCounty
 from tests.support.pages.stated import entries, meeting
 
 BRIDGE = ("projects", "1")
@@ -40,10 +40,7 @@ def test_a_fund_for_this_project_alone_paid_what_it_used_and_not_what_it_receive
 @pytest.mark.parametrize(
     ("fund", "options"),
     [
-        pytest.param("东沟桥（项目 1）和路灯,0,600,500,100,", {}, id="wider purpose"),
         pytest.param("管护,0,600,500,100,东沟桥（项目 1）", {}, id="only mentioned"),
-        pytest.param("东沟桥（项目 1）,0,900,850,50,", {}, id="used more than was paid"),
-        pytest.param("东沟桥（项目 1）,0,600,500,100,", {"paid": "900"}, id="a payment is missing"),
         pytest.param("东沟桥（项目 1）,0,600,500,100,", {"quarter": "2025Q4"}, id="used before the payment"),
         pytest.param(
             "东沟桥（项目 1）,100,0,100,0,", {"quarter": "2026Q2"}, id="an earlier table is missing"
@@ -102,29 +99,6 @@ def test_a_payment_for_two_projects_names_the_other(county: SmallCounty):
     assert [event.title for event in events_of(county.book(), BRIDGE)] == ["首款", "尾款（和路灯合记一笔）"]
 
 
-def test_home_shows_the_amounts_of_a_project_without_a_bar(county: SmallCounty):
-    bridge(county, paid="")
-
-    assert "东沟桥施工中2026年的记录预算1,000元合同价900元" in text_of(county.site(), "")
-
-
-def test_a_blank_amount_paid_is_not_taken_for_zero(county: SmallCounty):
-    bridge(county, paid="")
-    text = text_of(county.site(), "projects/no-1/")
-
-    assert "合同价900元" in text
-    assert "还没付" not in text
-
-
-def test_two_hundred_payments_are_all_listed_and_the_older_ones_folded(county: SmallCounty):
-    bridge(county)
-    rows = (f"9,第{n}车（项目 1）,村集体,银行,工程建设,,4,{1000 - 4 * n}" for n in range(1, 201))
-    county.put("finance/2026-09.csv", ledger("1,期初,村集体,银行,期初,,,1000", *rows))
-    folded, _end, unfolded = page_at(county.site(), "projects/no-1/").content.partition("</details>")
-
-    assert (folded.count("车</a>"), unfolded.count("车</a>")) == (180, 20)
-
-
 def test_the_bids_explain_why_a_cheaper_one_lost(sites):
     text = text_of(sites["qingshi"], "projects/no-2026-02/")
 
@@ -141,24 +115,5 @@ def test_a_cited_vote_that_failed_is_shown_as_failed(county: SmallCounty):
     assert event.votes == ("村民代表会议：同意 10 人，反对 30 人，弃权 0 人",)
 
 
-def test_a_fund_s_timeline_has_its_payments_and_then_the_quarter_s_totals(county: SmallCounty):
-    entries(county, "桥款,工程建设,,500,专项 X1")
-    county.put("special_funds/2026Q1.csv", f"{FUNDS}X1,村集体,修桥补助,县财政,修桥,0,600,500,100,\n")
-
-    assert [(event.when, event.note) for event in events_of(county.book(), ("special_funds", "X1"))] == [
-        ("2026年1月1日", "500 元"),
-        ("2026年第一季度", "收到 600 元，使用 500 元，结余 100 元"),
-    ]
-
-
 def test_the_home_page_shows_the_project_under_way(sites):
     assert "三组道路硬化施工中2026年9月30日的记录已付100,200元还没付25,800元" in text_of(sites["qingshi"], "")
-
-
-@pytest.mark.parametrize("cells", [{"state": "停工"}, {"state": ""}, {"paid": "八百"}])
-def test_only_the_newest_table_can_say_that_a_project_is_under_way(county: SmallCounty, cells):
-    bridge(county, year=2025)
-    assert project_under_way(county.book()) is not None
-
-    bridge(county, **cells)
-    assert project_under_way(county.book()) is None

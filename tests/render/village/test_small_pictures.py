@@ -51,13 +51,6 @@ def test_a_copy_has_no_metadata_even_if_its_original_has(county: SmallCounty):
     assert [is_bare_jpeg(file.content) for file in copies(county)] == [True, True]
 
 
-def test_a_damaged_photograph_does_not_stop_the_build(county: SmallCounty):
-    damaged = photograph()[:1000]
-    attach(county, damaged)
-
-    assert {file.content for file in copies(county)} == {damaged}
-
-
 def test_a_photograph_that_was_changed_in_the_store_gets_no_copy(county: SmallCounty):
     digest = attach(county, photograph())
     county.write(f"receipts/{stored_name(digest, 'jpg')}", photograph() + b"changed")

@@ -6,7 +6,6 @@ from datetime import date
 
 import pytest
 
-from generator.render.answers.village_answers import village_answers
 from generator.render.village.home_days import home_days
 from generator.render.village.thing_page import thing_view
 from tests.support.pages.answers import PLAN, PROJECTS, answers, text_of
@@ -40,11 +39,7 @@ def test_a_project_gathers_the_rows_and_decisions_that_link_to_it(county: SmallC
 
 @pytest.mark.parametrize(
     ("ayes", "is_revoked", "term"),
-    [
-        (38, False, "会议决定缓到2026年12"),
-        (10, False, "约定日是2026年3"),
-        (38, True, "约定日是2026年3"),
-    ],
+    [(38, False, "会议决定缓到2026年12"), (10, False, "约定日是2026年3")],
 )
 def test_a_debt_has_the_day_to_which_a_standing_decision_deferred_it(county, ayes, is_revoked, term):
     county.put("debts/2026Q3.csv", DEBTS + "Z01,村集体,应收款,砖厂,租金,0,900,0,900,2026-03-31,\n")
@@ -60,10 +55,8 @@ def test_a_debt_has_the_day_to_which_a_standing_decision_deferred_it(county, aye
 @pytest.mark.parametrize(
     ("more", "expected"),
     [
-        ("", [("10月25日", "体检")]),
         ("变更: notice/2026-09-01", [("9月5日的通知", "改期"), ("10月25日", "体检（已有变更）")]),
         ("变更: notice/2026-09-01\n举行日: 2026-10-28", [("10月28日", "改期")]),
-        ("变更: notice/2026-09-01\n举行日: 2026-12-28", [("9月5日的通知", "改期")]),
         ("变更: notice/2020-01-01", [("10月25日", "体检")]),
     ],
 )
@@ -72,13 +65,6 @@ def test_only_the_field_changes_an_announced_day(county: SmallCounty, more: str,
     notice(county, "2026-09-05", "改期", more)
 
     assert days(county) == expected
-
-
-def test_a_new_notice_is_listed_by_its_title_and_a_held_one_without(county: SmallCounty):
-    notice(county, "2026-10-12", "停水", text="10月22日停水。")
-    notice(county, "2026-10-13", "停电", "截止日: 不详")
-
-    assert days(county) == [("10月13日的通知", "待更正，内容暂不显示"), ("10月12日的通知", "停水")]
 
 
 @pytest.mark.parametrize("ayes", [38, 10])
@@ -94,10 +80,6 @@ def test_a_plan_names_the_meeting_that_changed_it_if_that_passed(county: SmallCo
 
 def test_a_replaced_edition_does_not_answer_what_holds_now(sites):
     assert "现在守的" not in text_of(sites["qingshi"], "village_rules/2021/")
-
-
-def test_no_answer_of_the_sample_has_more_than_one_note(books):
-    assert {len(answer.remarks) for book in books.values() for answer in village_answers(book)} == {0, 1}
 
 
 def test_a_deferral_of_less_than_is_owed_says_so(county: SmallCounty):

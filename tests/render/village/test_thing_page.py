@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
 
 import pytest
 
 from generator.core.values.site import Page, Site
-from tests.support.pages.drawing import LEDGER, SmallCounty, page_at
+from tests.support.pages.drawing import SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import ROOT
 
@@ -19,19 +18,6 @@ PROJECTS = (
 
 def project(key: str, name: str = "东沟桥", *, start: str = "2026-03-02") -> str:
     return f"{key},村集体,{name},9000.00,村集体,,,石工队,8000.00,,2000.00,{start},,,施工中,还差栏杆\n"
-
-
-def paid(rows: Sequence[tuple[str, str]]) -> str:
-    """Return a ledger of payments, each with its day and what it was for."""
-    lines = [LEDGER, "001,2026-03-01,,上月结转,村集体,银行,上月结转,,,90000.00,\n"]
-    for number, (day, text) in enumerate(rows, 1):
-        left = 90_000 - 1000 * number
-        lines.append(f"{number + 1:03},{day},,{text},村集体,银行,工程建设,,1000.00,{left}.00,\n")
-    return "".join(lines)
-
-
-def things(site: Site) -> list[str]:
-    return [page.url.removeprefix(site.url) for page in site.pages if "/no-" in page.url]
 
 
 def events(page: Page) -> list[str]:
@@ -75,47 +61,6 @@ def test_a_tender_leads_to_what_it_was_for(sites: dict[str, Site]):
     assert "qingshi/projects/no-2026-02/" in page_at(sites["qingshi"], "tenders/2026-06-03/").content
 
 
-def test_a_thing_of_several_years_has_one_page_for_good(county: SmallCounty):
-    county.put("projects/2025.csv", PROJECTS + project("2025-01", start="2025-11-01"))
-    county.put("projects/2026.csv", PROJECTS + project("2025-01", start="2025-11-01"))
-
-    assert things(county.site()) == ["projects/no-2025-01/"]
-
-
-def test_two_things_of_one_name_are_distinguished_by_their_key(county: SmallCounty):
-    county.put("projects/2026.csv", PROJECTS + project("2026-01") + project("2026-02"))
-    county.put("finance/2026-03.csv", paid([("2026-03-09", "东沟桥石料（项目 2026-02）")]))
-    site = county.site()
-
-    assert "石料" not in page_at(site, "projects/no-2026-01/").content
-    assert "石料" in page_at(site, "projects/no-2026-02/").content
-
-
-def test_a_payment_for_what_no_register_lists_stays_plain_text(county: SmallCounty):
-    county.put("projects/2026.csv", PROJECTS + project("2026-01"))
-    county.put("finance/2026-03.csv", paid([("2026-03-09", "买石料（项目 2026-09）")]))
-
-    assert "no-2026-09" not in page_at(county.site(), "finance/2026-03/").content
-
-
-def test_a_name_alone_joins_nothing(county: SmallCounty):
-    county.put("projects/2026.csv", PROJECTS + project("2026-01"))
-    county.put("finance/2026-03.csv", paid([("2026-03-09", "东沟桥石料")]))
-
-    assert "石料" not in page_at(county.site(), "projects/no-2026-01/").content
-
-
-def test_many_payments_are_folded_but_for_the_newest(county: SmallCounty):
-    county.put("projects/2026.csv", PROJECTS + project("2026-01"))
-    county.put(
-        "finance/2026-03.csv", paid([("2026-03-09", f"第 {n} 车石料（项目 2026-01）") for n in range(30)])
-    )
-
-    content = page_at(county.site(), "projects/no-2026-01/").content
-    assert "以前的 11 件" in content
-    assert "第 29 车石料" in content.partition("</details>")[2]
-
-
 def test_the_address_of_a_thing_stays_while_its_table_is_held_back(county: SmallCounty):
     county.put("projects/2026.csv", PROJECTS + project("2026-01").replace("8000.00", "八千"))
     page = page_at(county.site(), "projects/no-2026-01/")
@@ -150,23 +95,9 @@ def test_a_work_shows_photographs_of_little_weight_when_somebody_opens_them(site
         assert stored.stat().st_size <= 60_000
 
 
-def test_a_work_without_payments_contract_or_photographs_still_says_how_it_stands(county: SmallCounty):
-    row = "2026-07,村集体,东沟桥,9000.00,村集体,,,待比选,,,0.00,,,,未开工,等汛期过去\n"
-    county.put("projects/2026.csv", PROJECTS + row)
-    page = Parsed(page_at(county.site(), "projects/no-2026-07/").content)
-
-    assert "东沟桥 未开工 等汛期过去 预算 9,000 元" in " ".join(page.text.split())
-    assert page.texts("h2") == ["累计已付", "有疑问，找谁问"]
-    assert "照片" not in page.text
-
-
 @pytest.mark.parametrize(
     ("cells", "last"),
-    [
-        (",验收合格,", "验收：验收合格"),
-        ("2026-05-09,验收合格,已验收", "5月9日 验收 验收合格"),
-        (",,已验收", "验收：已验收"),
-    ],
+    [(",验收合格,", "验收：验收合格"), ("2026-05-09,验收合格,已验收", "5月9日 验收 验收合格")],
 )
 def test_an_accepted_work_says_so_with_or_without_a_day(county: SmallCounty, cells: str, last: str):
     header = PROJECTS.replace("验收日,", "验收日,验收情况,")

@@ -11,8 +11,6 @@ KINDS = (
     "dictionary/how-to/",
     "dictionary/how-to-read/",
     "404.html",
-    "county/",
-    "county/subsidy_standard/2026/",
     "qingxi/",
     "qingshi/contracts/2026/",
     "qingshi/",

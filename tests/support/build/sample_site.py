@@ -12,8 +12,6 @@ from generator.publish.builder.build_county import BuildPaths, run_build
 from generator.publish.builder.build_report import BuildReport
 from tests.support.sample import AS_OF, copy_sample
 
-DATA = Path(__file__).parents[2] / "whole/browser/data"
-
 
 def build(root: Path) -> BuildReport:
     """Build the county at ``root`` in this process; every village must succeed."""

@@ -12,6 +12,7 @@ from playwright.sync_api import Browser, Page
 from tests.support.browser.addresses import KINDS
 from tests.support.browser.axe import bring_axe, violations
 from tests.support.browser.browsing import DESK, LARGE_TYPE, PHONE
+from tests.support.browser.watched import SIDEWAYS
 
 # The screen, the colours, and whether the type is large.
 VIEWS = {
@@ -38,9 +39,7 @@ def line_of(violation: dict[str, Any]) -> str:
 
 
 @pytest.mark.parametrize(("url", "view"), list(zip(KINDS, cycle(VIEWS))))
-def test_axe_finds_nothing_on_a_page_of_any_kind_by_day_or_in_the_dark(
-    page: Page, address: str, url: str, view: str
-):
+def test_a_page_of_each_kind_fits_its_screen_and_passes_axe(page: Page, address: str, url: str, view: str):
     viewport, scheme, is_large = VIEWS[view]
     page.emulate_media(color_scheme=scheme)
     page.set_viewport_size(viewport)
@@ -49,6 +48,7 @@ def test_axe_finds_nothing_on_a_page_of_any_kind_by_day_or_in_the_dark(
         page.evaluate(f"{LARGE_TYPE}; localStorage.clear()")
         page.evaluate("document.getAnimations().forEach(animation => animation.finish())")
     assert page.evaluate("document.documentElement.classList.contains('elder')") is is_large
+    assert page.evaluate(SIDEWAYS) <= 0
     bring_axe(page)
     # Drawn whole: what the bar hides until one scrolls would pass for a target too small.
     page.set_viewport_size({**viewport, "height": page.evaluate("document.documentElement.scrollHeight")})

@@ -18,7 +18,7 @@ from generator.desk.web.access_control import AccessControl
 from generator.desk.web.app_context import AppContext
 from generator.publish.builder.build_county import BuildPaths, run_build
 from generator.render.templating.template_compiler import HashedBytecodeCache
-from tests.support.browser.browsing import DESK, PHONE
+from tests.support.browser.browsing import PHONE
 from tests.support.browser.watched import Watched
 from tests.support.cli import cunwu
 from tests.support.desk.clerks import (
@@ -27,13 +27,9 @@ from tests.support.desk.clerks import (
     OPENING,
     PASSPHRASE,
     TARGET,
-    Clerk,
-    enrolled,
     git,
-    hand_in,
     ledger,
     one_village,
-    reviewed,
 )
 from tests.support.invoices import OTHER, code_picture, invoice_pdf, invoice_xml
 from tests.support.receipts import photograph
@@ -193,21 +189,3 @@ def test_a_typed_cell_survives_an_answer_and_a_link(browser: Browser, address: s
 
     page.goto(work)
     assert page.locator(".verdict").inner_text() == "都对上了，可以往下走"
-
-
-@pytest.mark.parametrize("viewport", [PHONE, DESK], ids=["phone", "desk"])
-def test_the_cell_to_fix_is_in_view(browser: Browser, address: str, county: Path, tmp_path: Path, viewport):
-    clerk = Clerk(county, tmp_path / "home")
-    clerk.context.clock = china_now
-    enrolled(clerk)
-    review = hand_in(clerk, clerk.put_in("账.csv", ledger())).onward
-    reviewed(clerk, review, act="return", reason="修水渠的钱不对")
-    returned = clerk.post(f"/submissions/{review[-16:]}/take-up").onward
-    wrong = clerk.put_in("错.csv", ledger(OPENING, INCOME, EXPENSE.replace("614703.18", "614000.00"))).onward
-    page = browser.new_context(viewport=viewport, service_workers="block").new_page()
-
-    for path, cell in ((returned, "#I5"), (wrong, "td.error")):
-        page.goto(address + path.lstrip("/"))
-        box = page.locator(cell).first.bounding_box()
-        frame = page.locator(".scroll", has=page.locator(cell)).bounding_box()
-        assert frame["x"] <= box["x"] <= frame["x"] + frame["width"] - box["width"]

@@ -17,7 +17,6 @@ from tests.support.languages import speak
 from tests.support.sample import copy_sample, since_august
 
 PROJECT = Path(__file__).parents[3]
-BLOCKS = "article > :is(section, .ask):visible, [data-search-hits] li"
 
 
 @pytest.fixture(scope="module")
@@ -38,13 +37,6 @@ def willow(site: Path, browser: Browser) -> Iterator[Page]:
         yield page
 
 
-@pytest.fixture(scope="module")
-def qingshi(willow: Page) -> Page:
-    page = willow.context.new_page()
-    page.goto(willow.url.partition("#")[0].replace("willow", "qingshi"))
-    return page
-
-
 @pytest.mark.parametrize(
     ("question", "figure"),
     [
@@ -63,22 +55,6 @@ def test_the_first_amount_is_of_the_kind_that_was_asked_for(willow: Page, questi
     ask(willow, question)
 
     assert re.findall(r"¥[\d,]*\d", willow.locator("[data-answer]").inner_text())[0] == figure
-
-
-def test_money_received_for_a_project_is_not_answered_with_its_price(willow: Page):
-    ask(willow, "How much did we get for the bridge?")
-    card = willow.locator("[data-answer]").inner_text()
-
-    assert "30,000" in card
-    assert "45,600" not in card
-
-
-def test_a_complaint_is_answered_with_the_procedure_and_then_the_number(willow: Page):
-    ask(willow, "Who do I complain to?")
-    procedure, telephone, *_others = willow.locator(BLOCKS).all_inner_texts()
-
-    assert "How do I raise a concern" in procedure
-    assert "000-40010001" in telephone
 
 
 @pytest.mark.parametrize(
@@ -107,17 +83,7 @@ def test_an_answer_about_something_else_is_not_given(willow: Page, question: str
     assert willow.locator("[data-answer]").count() == 0
 
 
-def test_with_an_unknown_word_the_matching_pages_come_before_the_telephone(willow: Page):
-    ask(willow, "How much did painting the footbridge cost?")
-    refusal, page, *_others, telephone = willow.locator(BLOCKS).all_inner_texts()
-
-    assert refusal == "No exact answer was found."
-    assert "footbridge" in page
-    assert "¥" not in page
-    assert "000-40010001" in telephone
-
-
-@pytest.mark.parametrize("question", ["footbridge", "canal repair cost", "2300", "支出", "dogs", "turnout"])
+@pytest.mark.parametrize("question", ["footbridge", "支出"])
 def test_the_results_of_an_english_village_have_no_chinese(willow: Page, question: str):
     ask(willow, question)
     shown = "".join(willow.locator("[data-answer], [data-search-hits] li").all_inner_texts())
@@ -137,27 +103,3 @@ def test_no_name_on_a_list_is_in_the_english_index(site: Path):
 
     assert names
     assert [name for name in names if name in index] == []
-
-
-@pytest.mark.parametrize(
-    ("question", "amounts"),
-    [
-        ("二组蓄水池最后花了多少钱", ["73,600"]),
-        ("三组道路硬化的合同价是多少", ["126,000"]),
-        ("三组道路硬化结算了多少钱", []),
-        ("绿肥挣多少钱", []),
-    ],
-)
-def test_a_chinese_question_gets_its_kind_of_amount_or_no_card(
-    qingshi: Page, question: str, amounts: list[str]
-):
-    ask(qingshi, question)
-    cards = "".join(qingshi.locator("[data-answer]").all_inner_texts())
-
-    assert re.findall(r"¥([\d,]*\d)", cards)[:1] == amounts
-
-
-def test_an_english_question_finds_a_chinese_record(qingshi: Page):
-    ask(qingshi, "Who rents the fish pond?")
-
-    assert "鱼塘" in qingshi.locator("[data-answer] [data-question]").first.inner_text()

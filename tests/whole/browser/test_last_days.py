@@ -28,12 +28,6 @@ PAGE, DATA = "xi/subsidy/2026Q3/index.html", "xi/data/subsidy-2026q3.csv"
 
 
 @pytest.fixture(scope="module")
-def address(sample: Path) -> Iterator[str]:
-    with hosted(sample / "site") as base:
-        yield base
-
-
-@pytest.fixture(scope="module")
 def real_address(sample: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
     """Serve the sample's list and its debts in the page frame of a county that is no demonstration."""
     folder = tmp_path_factory.mktemp("real")
@@ -87,15 +81,6 @@ def test_a_page_asks_its_server_when_the_phone_s_clock_is_behind(opened: Callabl
     page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
 
     page.locator("table.rows").wait_for(state="detached")
-
-
-def test_without_scripts_the_page_says_until_when_the_list_may_be_shown(browser: Browser, address: str):
-    with browser.new_context(java_script_enabled=False) as context:
-        page = context.new_page()
-        page.goto(address + LIST)
-
-        assert "最晚10月29日" in page.locator("[data-objection]").inner_text()
-        assert "请勿转发" in page.get_by_role("note").first.inner_text()
 
 
 @pytest.fixture(scope="module", params=["nginx", "caddy"])

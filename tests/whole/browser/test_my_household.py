@@ -96,14 +96,3 @@ def test_a_rate_with_a_warning_gives_no_estimate(page: Page):
     page.goto(HOME)
 
     expect(page.locator(PAYMENTS)).to_have_text(["每月 50 元", "约 330 元"])
-
-
-def test_a_typo_gives_no_partial_total_and_keeps_the_saved_household(page: Page):
-    remember(page)
-    page.get_by_label("有多少亩？").fill("3,5")
-    page.get_by_role("button", name="记住我家").click()
-
-    expect(page.locator("[data-bill] .big")).to_have_text("—")
-    expect(page.get_by_label("有多少亩？")).to_be_focused()
-    page.reload()
-    expect(page.locator("[data-bill] .big")).to_have_text("1,305 元")

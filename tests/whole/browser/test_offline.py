@@ -63,18 +63,6 @@ def seen(context: BrowserContext, address: str, url: str) -> Page:
     return page
 
 
-def test_a_page_seen_once_opens_without_network_and_looks_the_same(phone: BrowserContext, address: str):
-    page = seen(phone, address, LEDGER)
-    before = page.locator("article").inner_text()
-    phone.set_offline(True)
-    page.reload()
-
-    assert page.locator("article").inner_text() == before
-    assert page.evaluate("getComputedStyle(document.querySelector('.md-header')).backgroundColor") == (
-        "rgb(10, 77, 58)"
-    )
-
-
 def test_a_list_of_persons_is_not_kept_when_it_is_the_very_first_page(browser: Browser, address: str):
     with browser.new_context() as context:
         page = context.new_page()

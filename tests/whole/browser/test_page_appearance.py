@@ -1,4 +1,4 @@
-"""The look at work: days that pass, rows that open, heads that stay, a desk's width, a township's page."""
+"""The browser moves days up as others pass, and leads a search hit to its row."""
 
 from __future__ import annotations
 

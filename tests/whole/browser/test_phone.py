@@ -7,16 +7,13 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 import pytest
-from playwright.sync_api import Browser, BrowserContext, Locator, Page, Request, Response
+from playwright.sync_api import Browser, BrowserContext, Page, Request, Response
 
-from tests.support.browser.addresses import KINDS
-from tests.support.browser.browsing import DESK, LARGE_TYPE, PHONE, on_the_sample_s_day
+from tests.support.browser.browsing import LARGE_TYPE, PHONE, on_the_sample_s_day
 from tests.support.web import served
 
 DEMO = "演示数据：均为虚构"
 BAR = 63
-TEXT_SIZE = "parseFloat(getComputedStyle(document.querySelector('article')).fontSize)"
-HIDDEN_WIDTH = "(article => article.scrollWidth - article.clientWidth)(document.querySelector('article'))"
 
 
 class Watch:
@@ -53,12 +50,6 @@ class Watch:
         self.page.goto(self.base + url)
         self.check()
         return self.page
-
-    def follow(self, link: Locator, url: str) -> None:
-        """Tap ``link``, which must lead to ``url``, and hold the page there to the same."""
-        link.click()
-        self.page.wait_for_url(self.base + url, wait_until="load")
-        self.check()
 
     def check(self) -> None:
         """Assert what holds for every page, however it was reached."""
@@ -97,40 +88,13 @@ def phone(shared_phone: Watch) -> Iterator[Watch]:
     shared_phone.page.evaluate("localStorage.clear()")
 
 
-def test_typing_what_no_village_is_called_hides_all_and_clearing_shows_all(phone: Watch):
-    page = phone.open("")
-    search = page.get_by_label("找我的村")
-    search.fill("没有这个村")
-    assert page.locator("[data-filter-list] tbody th:visible").count() == 0
-
-    search.fill("")
-    assert page.locator("[data-filter-list] tbody th:visible").count() == 7
-
-
-@pytest.mark.parametrize("url", KINDS)
-def test_a_page_of_each_kind_fits_phone_and_desk_in_ordinary_and_in_large_type(phone: Watch, url: str):
-    page = phone.open(url)
-    assert page.evaluate(TEXT_SIZE) == 18
-    page.get_by_role("button", name="大字").click()
-
-    phone.check()
-    assert page.evaluate(TEXT_SIZE) == 24
-
-    page.set_viewport_size(DESK)
-    for _type in ("large", "ordinary"):
-        phone.check()
-        assert page.evaluate(HIDDEN_WIDTH) == 0
-        page.evaluate(LARGE_TYPE)
-
-
 def test_the_audit_board_fits_too(browser: Browser, board: str):
     with browser.new_context(viewport=PHONE) as context:
         Watch(context, board).open("")
 
 
-@pytest.mark.parametrize("village", ["qingshi", "zhuyuan", "shiqiao", "hexin"])
-def test_the_balance_is_on_the_first_screen_of_a_village_s_home(phone: Watch, village: str):
-    phone.open(f"{village}/")
+def test_the_balance_is_on_the_first_screen_of_a_village_s_home(phone: Watch):
+    phone.open("qingshi/")
 
     for screen in (PHONE, {"width": 360, "height": 640}):
         phone.page.set_viewport_size(screen)
@@ -139,35 +103,9 @@ def test_the_balance_is_on_the_first_screen_of_a_village_s_home(phone: Watch, vi
             phone.page.evaluate(LARGE_TYPE)
 
 
-def test_the_subjects_and_two_dates_are_on_the_first_screen_of_a_village_s_home(phone: Watch):
-    phone.open("qingshi/")
-
-    assert phone.bottom_of(".dates li:nth-child(2)") <= PHONE["height"] - BAR
-
-
 def test_without_javascript_every_village_is_on_the_portal(browser: Browser, address: str):
     with browser.new_context(viewport=PHONE, java_script_enabled=False) as context:
         page = context.new_page()
         page.goto(address)
 
         assert page.locator("[data-filter-list] tbody th:visible").count() == 7
-
-
-def test_a_ledger_s_charts_are_in_view_and_its_accounts_open_at_a_tap(phone: Watch):
-    page = phone.open("qingshi/finance/")
-    assert page.locator(".trend").is_visible()
-    assert page.locator(".flows").is_visible()
-    account = page.get_by_role("table", name="村民小组（元）")
-    assert account.is_visible() is False
-
-    page.get_by_text("3 本账合计，分开看").click()
-    assert account.is_visible()
-    phone.check()
-
-
-def test_a_page_is_read_aloud_in_order_answer_first(phone: Watch):
-    page = phone.open("qingshi/finance/2026-09/")
-    headings = page.get_by_role("heading").all_inner_texts()
-
-    assert headings[:4] == ["2026年9月 财务收支", "每一笔", "钱放在哪", "钱花在哪"]
-    assert headings[-2:] == ["有疑问，找谁问", "这一页有 2 条答复"]

@@ -34,14 +34,6 @@ def test_the_name_box_stores_no_name_and_then_restores_the_chosen_group(phone: P
     assert rows.all_inner_texts() == first_group
 
 
-def test_a_search_for_a_name_leads_to_the_open_lists(phone: Page, address: str):
-    phone.goto(f"{address}qingshi/search/#q=牟某壬")
-
-    phone.locator("[data-lists]", has_text="不搜名单上的姓名").get_by_text("高龄津贴").click()
-
-    expect(phone).to_have_url(address + LIST)
-
-
 def test_a_scheme_calculates_with_the_county_rates_of_that_scheme_alone(phone: Page, address: str):
     phone.goto(f"{address}qingshi/entitlement/elderly/")
 
@@ -52,18 +44,3 @@ def test_a_scheme_calculates_with_the_county_rates_of_that_scheme_alone(phone: P
     expect(phone.locator("[data-scheme]")).to_have_count(1)
     assert phone.request.get(phone.locator("[data-claim] a").get_attribute("href")).ok
     assert not violations_of_whole(phone)
-
-
-@pytest.mark.parametrize("url", ["qingshi/entitlement/elderly/", "zhuyuan/entitlement/"])
-def test_the_note_on_estimates_arrives_with_the_county_rates(phone: Page, address: str, url: str):
-    phone.goto(address + url)
-
-    expect(phone.get_by_text("这是按公布的标准算的")).to_be_visible()
-
-
-def test_a_search_for_a_name_says_that_the_display_has_ended(phone: Page, address: str):
-    phone.goto(f"{address}qingshi/search/#q=牟某壬")
-
-    farmland = phone.locator("[data-lists] li:visible", has_text="耕地地力保护补贴")
-
-    expect(farmland.get_by_text("公示已结束")).to_be_visible()

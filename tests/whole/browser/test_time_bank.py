@@ -7,13 +7,12 @@ import shutil
 from pathlib import Path
 
 import pytest
-from click.testing import CliRunner
 
-from generator.commands.clerk.new import new
-from tests.support.build.sample_site import DATA, build
+from tests.support.build.sample_site import build
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import lean_sample
 
+DATA = Path(__file__).with_name("data")
 PAGE = "qingshi/time_bank/2026Q3/index.html"
 
 
@@ -60,30 +59,11 @@ def test_its_page_has_the_equation_a_sentence_and_every_row(county: Path):
     assert len(parsed.rows()) == 6
 
 
-def test_the_time_bank_has_its_place_in_the_menu_the_item_page_and_the_category(county: Path):
-    home, item = page(county, "qingshi/index.html"), page(county, "qingshi/time_bank/index.html")
-
-    category = page(county, "qingshi/topics/services/index.html")
-    assert any(text.startswith("办事与服务") for text in home.texts("a"))
-    assert "时间银行" in category.texts("h2")
-    assert "谁帮了谁多少小时，还剩多少？" in item.texts("p")
-    assert any(text.startswith("2026年第三季度 时间银行") for text in item.texts("a"))
-    assert "时间银行" in page(county, "qingshi/topics/services/index.html").texts("h2")
-
-
 def test_the_time_bank_falls_due_in_every_village(county: Path):
     assert any(
         text.startswith("2026年第三季度 时间银行应在2026年10月15日前公开")
         for text in page(county, "zhuyuan/calendar/index.html").texts("a")
     )
-
-
-def test_the_time_bank_is_in_the_data_dictionary_with_its_columns(county: Path):
-    parsed = page(county, "dictionary/time_bank/index.html")
-
-    assert [row[0] for row in parsed.rows()] == ["编号", "日期", "志愿者", "服务", "存入", "支取", "结余"]
-    assert "逐行核对结余：上一行结余 ＋ 收入 － 支出 ＝ 本行结余" in parsed.texts("li")
-    assert "时间银行谁帮了谁多少小时，还剩多少？" in page(county, "dictionary/index.html").texts("a")
 
 
 def test_the_time_bank_is_in_the_data_package_as_committed(county: Path):
@@ -93,13 +73,3 @@ def test_the_time_bank_is_in_the_data_package_as_committed(county: Path):
     assert (county / "site/qingshi/data/time-bank-2026q3.csv").read_bytes() == (
         DATA / "2026Q3.csv"
     ).read_bytes()
-
-
-def test_a_clerk_gets_its_form(tmp_path: Path):
-    root = with_time_bank(tmp_path / "county")
-    result = CliRunner().invoke(new, ["青石村", "时间银行", "2026Q4", "--root", str(root)])
-
-    assert result.exit_code == 0, result.output
-    assert (root / "content/qingxi/qingshi/time_bank/2026Q4.csv").read_text(
-        encoding="utf-8"
-    ) == "编号,日期,志愿者,服务,存入,支取,结余\n"

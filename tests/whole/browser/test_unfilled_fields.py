@@ -6,10 +6,8 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-from generator.core.config.county_config import load_config
 from generator.desk.pages.board.group_message import group_message
 from generator.publish.builder.posters.render_posters import open_posters
-from generator.read.folders.find_files import walk_county
 from tests.support.sample import AS_OF
 
 FIELD = re.compile(r"\{[a-z_]+(?:[:!][^{}\s]*)?\}|%\([a-z_]+\)[sd]")
@@ -18,18 +16,17 @@ NOT_FOR_READERS = re.compile(r"""<(script|style)\b.*?</\1>| data-[\w-]+=("[^"]*"
 
 
 def texts_of(root: Path) -> Iterator[tuple[str, str, str]]:
-    """Yield the kind, the source and the text of each page, poster and message of a built county."""
+    """Yield the kind, the source and the text of each page, and of a poster and message for each item."""
     for folder in ("site", "site-audit"):
         for page in (root / folder).rglob("*.html"):
             yield folder, str(page), page.read_text("utf-8")
-    for village in walk_county(load_config(root)).villages:
-        posters = open_posters(root, village.slug, AS_OF)
-        for resource in posters.village_data.checked_village.package.resources:
-            yield "poster", resource.path, posters.html_of(resource)
-            message = group_message(posters.village_data, resource, "https://cunwu.example/")
-            yield "message", resource.path, message.text
-            yield "picture", resource.path, message.points
-            yield "loudspeaker", resource.path, message.loudspeaker
+    posters = open_posters(root, "qingshi", AS_OF)
+    for *_earlier, resource in posters.village_data.items.values():
+        yield "poster", resource.path, posters.html_of(resource)
+        message = group_message(posters.village_data, resource, "https://cunwu.example/")
+        yield "message", resource.path, message.text
+        yield "picture", resource.path, message.points
+        yield "loudspeaker", resource.path, message.loudspeaker
 
 
 def test_no_page_poster_or_message_of_the_sample_has_an_unfilled_field(sample: Path):

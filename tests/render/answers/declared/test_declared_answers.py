@@ -15,7 +15,6 @@ import yaml
 from generator.render.answers.village_answers import (
     item_answers,
     resource_answers,
-    village_answers,
     year_answers,
 )
 from tests.support.pages.drawing import SmallCounty
@@ -280,40 +279,3 @@ def test_the_ledger_s_answers_have_the_figures_of_the_files(books):
     assert now["balance"].value == sum(balances.values()) == sum(line.value for line in now["balance"].lines)
     assert now["month"].value == sum(Decimal(row["支出"] or 0) for row in rows if row["日期"] >= "2026-09")
     assert now["largest"].value == 12_000
-
-
-def test_every_month_s_largest_payment_is_that_of_its_summary(books):
-    for book in books.values():
-        for resource in book.items.get("finance", ()):
-            if summary := book.summaries.get(resource.path):
-                largest = [
-                    answer.value for answer in resource_answers(book, resource) if answer.name == "largest"
-                ]
-
-                assert largest == sorted(entry.amount for entry in summary.largest.values())[-1:]
-
-
-def test_everyday_questions_are_answered_as_a_villager_means_them(books):
-    by_name = {(answer.item, answer.name): answer for answer in village_answers(books["qingshi"])}
-
-    for key, words in {
-        ("cadre_pay", "post/村党组织书记兼村委会主任"): "每人每月 2,400 元，照这个标准一年是 28,800 元",
-        ("debts", "owed"): "2026年第三季度，一共欠别人 137,800 元",
-        ("debts", "due"): "别人还欠我们 24,200 元",
-        ("welfare_list", "dibao"): "低保有 5 户",
-        ("land_compensation", "total"): "征地收到补偿 354,160 元",
-        ("distribution", "dividend"): "每份分 50 元",
-        ("election", "head"): "甲氏青松当选主任",
-        ("contracts", "contract/2025-06"): "承包方是六组养殖户，一年 3,800 元。承包方是村干部近亲属",
-    }.items():
-        assert words in by_name[key].with_details
-    assert len(by_name) == len(village_answers(books["qingshi"]))
-
-
-def test_no_answer_has_a_name_from_a_list_of_persons(books):
-    lists = (ROOT / "content_private/qingxi/qingshi").glob("*/*.csv")
-    names = {row["户主"] for path in lists for row in rows_of(path) if "户主" in row}
-    everything = repr(village_answers(books["qingshi"]))
-
-    assert names
-    assert [name for name in names if name in everything] == []

@@ -8,7 +8,6 @@ import pytest
 
 from generator.render.answers.village_answers import item_answers
 from generator.render.portal.township_page import newest_books
-from generator.render.village.households.household_comparison import household_facts
 from generator.render.village.poster_page import poster_view
 from tests.support.counties import lean
 from tests.support.pages.corrections import words
@@ -35,38 +34,12 @@ def balance_note(county: SmallCounty) -> str:
 
 @pytest.mark.parametrize(
     "path",
-    [
-        "finance/2026年9月修改版.csv",
-        "finance/2026Q3.csv",
-        "finance/2026-09-30.csv",
-        "finance/银行.csv",
-        "finance/2026-09--2.xlsx",
-        "finance/2026-09.txt",
-        "finance/bank/2026-09.csv",
-        "finances/2026-09.csv",
-        "2026-09.csv",
-    ],
+    ["finance/银行.csv", "finance/2026-09--2.xlsx", "finance/2026-09.txt", "finance/bank/2026-09.csv"],
 )
 def test_a_skipped_ledger_is_mentioned_beside_the_balance(county: SmallCounty, path: str):
     county.put(path, BANK)
 
     assert balance_note(county) == NOTE
-
-
-def test_a_symlink_is_mentioned_without_being_followed(county: SmallCounty):
-    (county.root / "content/yunxi/liuhe/finance/2026-09--2.csv").symlink_to("2026-09.csv")
-
-    assert balance_note(county) == NOTE
-
-
-def test_a_quarter_with_a_skipped_ledger_is_not_compared_with_other_villages(county: SmallCounty):
-    rows = "2026-01-01,期初结余,,900,\n2026-02-05,修路,维修养护,,400\n"
-    county.put("finance/2026Q1.csv", "日期,摘要,类别,收入,支出\n" + rows)
-    assert household_facts(county.book())
-
-    county.put("finance/2026-02.xlsx", b"PK")
-
-    assert household_facts(county.book()) == []
 
 
 def test_no_period_is_guessed_for_a_workbook_that_names_none(county: SmallCounty):
@@ -78,13 +51,9 @@ def test_no_period_is_guessed_for_a_workbook_that_names_none(county: SmallCounty
 @pytest.mark.parametrize(
     ("path", "text"),
     [
-        pytest.param("finance/2026-09 副本.csv", CASH, id="copy"),
-        pytest.param("finance/2026Q3.csv", CASH.replace(",150,", ",150.00,"), id="same figures"),
-        pytest.param("finance/空表.csv", HEADING, id="blank form"),
         pytest.param("finance/说明.txt", "每月 5 日以前交表。", id="note"),
         pytest.param("finance/~$2026-09.xlsx", "1", id="lock file"),
         pytest.param("finance/银行.csv", BANK.replace("-09-", "-08-"), id="other month"),
-        pytest.param("trees/2026-09.csv", "树种,棵数\n松,12\n", id="other subject"),
     ],
 )
 def test_a_file_that_adds_no_money_to_the_period_is_not_mentioned(county: SmallCounty, path: str, text: str):

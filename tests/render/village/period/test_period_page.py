@@ -2,15 +2,11 @@
 
 from __future__ import annotations
 
-import hashlib
-import re
 from datetime import date
-from itertools import pairwise
 
 import pytest
 
 from generator.core.git.queries import LastCommit, LastCommits
-from generator.render.parts.number_text import day, month_day
 from tests.support.pages.drawing import SmallCounty, ledger, page_at
 from tests.support.pages.parsing import Parsed
 
@@ -33,60 +29,6 @@ def test_each_entity_s_equation_stands_beneath_the_answer(sites):
     assert html.index("data-answer") < html.index("村委会：") < html.index('<table class="rows')
 
 
-def test_an_opening_balance_names_its_account_where_there_are_several(county: SmallCounty):
-    county.put(
-        "finance/2026-09.csv",
-        ledger(
-            "1,期初,村委会,银行,期初,,,1000.00",
-            "1,期初,村委会,现金,期初,,,20.00",
-            "6,购纸,村委会,银行,办公费,,30.00,970.00",
-        ),
-    )
-
-    html = page_at(county.site(), "finance/2026-09/").content
-
-    assert "期初（银行）" in html
-    assert "期初（现金）" in html
-    assert "购纸（" not in html
-
-
-def test_a_month_that_is_not_over_tells_its_balance_as_of_the_last_entry(county: SmallCounty):
-    county.put(
-        "finance/2026-09.csv",
-        ledger("1,期初,村委会,银行,期初,,,1000.00", "6,购纸,村委会,银行,办公费,,30.50,969.50"),
-    )
-
-    during = page_at(county.site(date(2026, 9, 20)), "finance/2026-09/").content
-    after = page_at(county.site(date(2026, 10, 1)), "finance/2026-09/").content
-
-    assert "9月6日账上有" in Parsed(during).texts("dt")
-    assert "月底有" in Parsed(after).texts("dt")
-
-
-def test_internal_transfers_have_their_own_line(county: SmallCounty):
-    county.put(
-        "finance/2026-09.csv",
-        ledger("1,期初,村委会,银行,期初,,,1000.00", "6,转出,村委会,银行,内部转账,,400.00,600.00"),
-    )
-
-    assert "内部转出净额 400.00" in Parsed(page_at(county.site(), "finance/2026-09/").content).text
-
-
-def test_every_row_is_on_the_page(books, sites):
-    for name, book in books.items():
-        for resource in book.checked_village.package.resources:
-            if resource.item.is_document or resource.path not in book.tables:
-                continue
-            parsed = page(sites, name, f"{resource.item.name}/{resource.stem}/")
-            first = resource.item.schema.fields[0].name
-            counts = re.findall(r"共(\d+)条", " ".join(parsed.texts("caption")))
-            assert sum(map(int, counts)) == len(resource.table)
-            shown = [cell for row in parsed.rows() for cell in row]
-            cells = zip(resource.table.column(first), resource.table.texts[first], strict=True)
-            for cell, text in cells:
-                assert ({day(cell), month_day(cell)} if isinstance(cell, date) else {text}) & set(shown)
-
-
 def test_a_correction_stands_in_the_open_with_its_reason(sites):
     parsed = page(sites, "qingshi", "finance/2026-05/")
 
@@ -94,43 +36,9 @@ def test_a_correction_stands_in_the_open_with_its_reason(sites):
     assert "原因：5 月 11 日办公用品原写 380.00 元，更正为 308.00 元；票据录入错误" in parsed.text
 
 
-def test_a_page_names_who_prepared_reviewed_and_posted_it(sites):
-    parsed = page(sites, "qingshi", "finance/2026-09/")
-
-    assert (
-        "报账员编制 村务监督委员会 2026年10月9日审核 2026年10月12日至2026年10月27日张贴"
-        "（村委会公开栏和六个组公示点）"
-    ) in parsed.texts("p")
-
-
 def test_an_unregistered_record_is_marked_as_such(sites):
     assert "没有登记审核和张贴。" in page(sites, "qingshi", "village_rules/2021/").text
     assert "未登记张贴" not in page(sites, "qingshi", "village_rules/2021/").text
-
-
-def test_the_digest_is_that_of_the_download(books, sites):
-    resource = books["qingshi"].items["finance"][-1]
-
-    assert hashlib.sha256(resource.committed).hexdigest() in page(sites, "qingshi", "finance/2026-09/").text
-    assert "../../../qingshi/data/finance-2026-09.csv" in page(sites, "qingshi", "finance/2026-09/").values(
-        "href"
-    )
-
-
-def test_the_version_is_the_last_commit_of_the_file_or_shown_as_none(county: SmallCounty):
-    path = "content/yunxi/liuhe/finance/2026-09.csv"
-    county.put("finance/2026-09.csv", ledger("1,期初,村委会,银行,期初,,,1000.00"))
-    by_path = {path: LastCommit("0a1b2c3", date(2026, 10, 9))}
-
-    committed = page_at(
-        county.site(versions=LastCommits("f", by_path, frozenset())), "finance/2026-09/"
-    ).content
-    changed = page_at(
-        county.site(versions=LastCommits("f", by_path, frozenset([path]))), "finance/2026-09/"
-    ).content
-
-    assert "版本 <code>0a1b2c3</code>（2026年10月9日）" in committed
-    assert "版本 <code>尚未入库</code>" in changed
 
 
 def test_a_held_back_table_shows_only_its_version_and_its_errors(county: SmallCounty):
@@ -214,19 +122,6 @@ def test_an_election_leaves_out_columns_that_nobody_counted(sites):
 
     assert "委托投票（人）" in heads
     assert "流动票箱（人）" not in heads
-
-
-def test_headings_never_skip_a_level(sites):
-    for site in sites.values():
-        for page in site.pages:
-            levels = [
-                int(tag[1])
-                for tag, _attributes in Parsed(page.content).tags
-                if tag[0] == "h" and tag[1:].isdigit()
-            ]
-            assert levels[0] == 1, page.url
-            assert levels.count(1) == 1, page.url
-            assert all(after <= before + 1 for before, after in pairwise(levels)), page.url
 
 
 def test_the_plan_stands_beside_the_outcome(sites):

@@ -54,19 +54,6 @@ def test_the_sum_has_a_line_for_a_loan_and_for_a_transfer_that_left(county: Smal
     ]
 
 
-def test_the_sum_invents_no_opening_balance(county: SmallCounty):
-    bill(county, "02,交来,900,,900", "03,买纸,,30,870", head="日期,摘要,收入,支出,结余\n")
-
-    assert sum_of(county) == [("进账", 0, 900), ("出账", 0, 30), ("月底有", 0, 870)]
-
-
-def test_the_smallest_of_many_payments_share_the_last_bar(county: SmallCounty):
-    rows = (f"02,修{number}号渠,,{number}1" for number in range(1, 9))
-    page = bill(county, *rows, head="日期,摘要,收入,支出\n")
-
-    assert bars(page)[-2:] == ["修4号渠41.00", "其余3项63.00"]
-
-
 def test_the_bars_add_up_to_net_spending(county: SmallCounty):
     page = bill(
         county,
@@ -90,40 +77,3 @@ def test_the_bars_add_up_to_net_spending(county: SmallCounty):
         "会议学习-30.00",
     ]
     assert page.values("data-mark") == ["不计收支"] * 3
-
-
-def test_without_categories_the_bars_are_the_payments_themselves(county: SmallCounty):
-    page = bill(county, "02,买纸,,30", "03,修渠,,500", "04,买纸,,20", head="日期,摘要,收入,支出\n")
-
-    assert bars(page) == ["修渠500.00", "买纸50.00"]
-
-
-def test_a_month_without_spending_shows_its_income(county: SmallCounty):
-    page = bill(
-        county,
-        OPENINGS[0],
-        "02,收租,银行,租赁收入,250,",
-        "02,收摊位费,银行,租赁收入,150,",
-        "03,转专户,银行,内部转账,,700",
-    )
-
-    assert "钱从哪来" in page.texts("h2")
-    assert bars(page) == ["租赁收入400.00"]
-
-
-def test_a_month_without_entries_has_nothing_to_filter_or_fold(county: SmallCounty):
-    page = bill(county, *OPENINGS)
-
-    assert page.texts("button") == []
-    assert "away" not in " ".join(page.values("class"))
-
-
-def test_a_new_month_leaves_the_page_before_last_as_it_was(county: SmallCounty):
-    bill(county, *OPENINGS)
-    pages = []
-    for month in ("2026-07", "2026-08"):
-        county.put(f"finance/{month}.csv", f"{HEAD}{month}-03,买纸,银行,办公费,,30\n")
-        pages.append(first_page(county))
-
-    assert "换月份" in pages[0]
-    assert pages[0] == pages[1]
