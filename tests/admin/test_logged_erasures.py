@@ -105,6 +105,20 @@ def test_a_reason_with_a_personal_number_erases_nothing(empty_county: Path):
     assert not (empty_county / ERASED).exists()
 
 
+def test_an_erased_receipt_leaves_the_server_s_private_repository(tmp_path_factory: pytest.TempPathFactory):
+    server, _lists = server_with_lists(tmp_path_factory)
+    private = Repo(server.folder / "srv/county-private.git", bare=True)
+    (receipt,) = server.root.glob("receipts/*/*.jpg")
+    blob = server.git("hash-object", str(receipt))
+    assert blob in private.git("cat-file", "--batch-all-objects", "--batch-check")
+    server.run("attach", "--erase", receipt.stem)
+    server.commit()
+
+    server.run("sync")
+
+    assert blob not in private.git("cat-file", "--batch-all-objects", "--batch-check")
+
+
 def test_a_purged_list_comes_back_by_no_stale_clone_rollback_or_restore(server: BackedUp):
     lists = server.folder / "county-private"
     stale = Repo(shutil.copytree(lists, server.folder / "stale"))
