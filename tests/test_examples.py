@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import shutil
+from datetime import date
 from pathlib import Path
 
 import pytest
 
+from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.language import WORDING
 from generator.core.language.findings.import_findings import SHEETS
 from generator.core.language.findings.permission_findings import PERMISSIONS
@@ -13,13 +16,38 @@ from generator.core.language.findings.privacy_findings import PRIVACY
 from generator.core.language.findings.receipt_findings import ATTACHING
 from generator.core.language.findings.verification_findings import VERIFICATION
 from generator.core.values.finding import Finding, Place
-from tests.support.counties import EXAMPLES, county_at, examples, promise_of, verdict_on
+from tests.support.counties import (
+    AS_OF,
+    EXAMPLES,
+    Verdict,
+    county_at,
+    examples,
+    promise_of,
+    verdict_on,
+    verdict_with,
+    with_examples,
+)
 from tests.support.makers import MAKERS
 
 BAD, GOOD = EXAMPLES / "bad", EXAMPLES / "good"
 ELSEWHERE = {"某省某办法": "测试办法", "content/qingxi/qingshi": "content/dong/xi", "清溪镇": "东山镇"} | {
     "qingshi": "xi"
 }
+
+
+@pytest.fixture(scope="module")
+def config(tmp_path_factory: pytest.TempPathFactory) -> CountyConfig:
+    return load_config(county_at(tmp_path_factory.mktemp("examples")))
+
+
+def verdict_of(example: Path, config: CountyConfig, tmp_path: Path, as_of: date = AS_OF) -> Verdict:
+    """Return the verdict on an example. Examples without schemas share ``config``, which is slow to load."""
+    if (example / "schemas").exists():
+        return verdict_on(county_at(tmp_path, example), as_of)
+    for folder in ("content", "content_private"):
+        shutil.rmtree(config.root / folder)
+    with_examples(config.root, example)
+    return verdict_with(config, as_of)
 
 
 def shown_in_the_manual(code: str) -> tuple[str, str]:
@@ -69,10 +97,12 @@ def test_every_code_has_exactly_one_home():
 
 
 @pytest.mark.parametrize("code", examples("bad", ()))
-def test_a_bad_example_shows_what_it_promises_and_nothing_else_in_whole_words(code: str, tmp_path: Path):
+def test_a_bad_example_shows_what_it_promises_and_nothing_else_in_whole_words(
+    code: str, config: CountyConfig, tmp_path: Path
+):
     as_of, promised = promise_of(BAD / code)
 
-    verdict = verdict_on(county_at(tmp_path, BAD / code), as_of)
+    verdict = verdict_of(BAD / code, config, tmp_path, as_of)
 
     assert verdict.lines == promised
     assert code in {line.rpartition(":")[2] for line in verdict.lines}
@@ -97,8 +127,8 @@ def test_a_made_example_shows_what_it_promises_and_nothing_else(code: str, tmp_p
 
 
 @pytest.mark.parametrize("name", examples("good", ()))
-def test_a_good_example_shows_nothing(name: str, tmp_path: Path):
-    assert verdict_on(county_at(tmp_path, GOOD / name)).lines == []
+def test_a_good_example_shows_nothing(name: str, config: CountyConfig, tmp_path: Path):
+    assert verdict_of(GOOD / name, config, tmp_path).lines == []
 
 
 def test_the_base_shows_nothing(tmp_path: Path):

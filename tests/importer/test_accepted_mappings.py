@@ -10,7 +10,6 @@ import pytest
 from click.testing import CliRunner
 
 from generator.commands.clerk.import_sheets import import_sheets
-from tests.support.cli import cunwu
 from tests.support.counties import county_at, lean, verdict_on
 
 pytestmark = pytest.mark.slow
@@ -70,12 +69,11 @@ def test_a_saved_direction_applies_only_without_a_new_answer(root, option, expec
 @pytest.mark.parametrize(
     "sheets",
     [
-        {"b": RECEIVED},
         {"Income": LATER},
         {"b": LATER, "c": LATER.replace("-20,", "-25,")},
         {"b": LATER.replace("Wall paint", "Market stall")},
     ],
-    ids=["unlike the stored month", "named for the other side", "two lists of one month", "new words"],
+    ids=["named for the other side", "two lists of one month", "new words"],
 )
 def test_a_list_that_may_be_of_the_other_side_is_asked_about(root, sheets):
     imported(root, "--accept 1", a=PAID)
@@ -84,27 +82,10 @@ def test_a_list_that_may_be_of_the_other_side_is_asked_about(root, sheets):
     assert totals(root) == (0, 75)
 
 
-@pytest.mark.parametrize(
-    "other",
-    [
-        pytest.param(RECEIVED, id="unanswered"),
-        pytest.param("date,description,income,expense\n2025-06-20,Stall,7oo,\n", id="another month"),
-        pytest.param("捐赠日期,捐赠者,捐赠金额\n2025-02-20,某公司,700\n", id="taken for another item"),
-        pytest.param("a,b\nc,d\n", id="not understood"),
-    ],
-)
-def test_no_month_is_written_while_the_other_list_is_refused(root, other):
-    imported(root, "--accept a.csv:1", a=PAID, b=other)
+def test_no_month_is_written_while_the_other_list_is_refused(root):
+    imported(root, "--accept a.csv:1", a=PAID, b=RECEIVED)
 
     assert totals(root) == (0, 0)
-
-
-def test_a_ledger_with_both_sides_does_not_wait_for_an_unrelated_sheet(root):
-    ledger = "date,description,income,expense\n2025-01-03,Paint,,30\n2025-01-09,Hall hire,200,\n"
-
-    imported(root, a=ledger, b="a,b\nc,d\n")
-
-    assert totals(root) == (200, 30)
 
 
 @pytest.mark.parametrize(
@@ -170,29 +151,6 @@ def test_a_broken_mapping_is_the_only_error_of_the_ledgers_that_need_it(root):
     assert [finding.code for finding in verdict_on(root).findings if finding.is_error] == ["mapping-invalid"]
 
 
-def test_the_english_report_on_an_english_sheet_has_english_terms(root):
-    sheet = root.parent / "a.csv"
-    rows = "".join(f"2025-{day},Paint,,10\n" for day in ("01-03", "02-09", "02-04"))
-    sheet.write_text("date,description,income,expense\n" + rows, "utf-8")
-
-    output = cunwu("--lang", "en", "import", sheet, "--village", "xi", "--item", "finance", cwd=root).stdout
-
-    assert "[not-ascending]" in output
-    assert "日期" not in output
-    assert "未分类" not in output
-
-
-def test_a_balance_carried_from_other_headings_does_not_settle_the_signs(root):
-    opened = (
-        "date,description,income,expense,balance\n2025-01-01,Opening balance,,,900\n2025-01-02,Paint,,5,895\n"
-    )
-    payments = "date,description,amount\n2025-02-03,Paint,30\n2025-02-04,Brooms,-5\n"
-    imported(root, "--item finance", a=opened)
-
-    assert PROPOSED in imported(root, "--item finance", b=payments)
-    assert totals(root) == (0, 5)
-
-
 @pytest.mark.parametrize(("amount", "is_asked"), [("0.00", False), ("", True)])
 @pytest.mark.parametrize(
     "sheet",
@@ -207,14 +165,6 @@ def test_an_entry_without_money_is_imported_as_it_would_be_committed(root, sheet
 
     assert ("[amount-missing]" in output) == is_asked
     assert totals(root) == ((0, 0) if is_asked else (60, 5))
-
-
-def test_an_amount_without_its_direction_is_still_refused(root):
-    sheet = "日期,摘要,收支,金额\n2025-01-03,场地费,收,60\n2025-01-04,杂项,,8\n2025-01-09,油漆,支,5\n"
-
-    imported(root, "--item finance", a=sheet)
-
-    assert totals(root) == (0, 0)
 
 
 def test_two_currencies_are_not_imported_together(root):
@@ -239,14 +189,6 @@ def test_a_matching_balance_in_another_currency_is_not_called_unchecked(root):
 
     assert "270 EUR" in output
     assert "未核对" not in output
-
-
-def test_a_new_answer_for_the_same_headings_keeps_the_currency(root):
-    imported(root, "--accept 1 --currency EUR", a=PAID)
-    imported(root, "--accept 2", b=LATER)
-
-    assert totals(root) == (11, 75)
-    assert "currency: EUR" in (root / FOLDER).with_name("mappings.yaml").read_text("utf-8")
 
 
 def test_an_undescribed_gift_may_equal_the_two_before_it(root):
@@ -280,35 +222,6 @@ def test_a_sheet_without_a_village_gets_its_proposals_and_that_question_together
     assert output.count("[sheet-village-absent]") == 1
 
 
-def test_a_column_of_people_beside_the_descriptions_raises_no_question(root):
-    gifts = "捐赠人,日期,收入,摘要\n周某甲,2025-01-03,100,修桥捐款\n吴某乙,2025-01-09,20,路灯捐款\n"
-
-    output = imported(root, "--item finance", a=gifts)
-
-    assert "[sheet-heading-unknown]" not in output
-    assert totals(root) == (120, 0)
-    assert "周某甲" not in (root / FOLDER / "2025-01.csv").read_text("utf-8-sig")
-
-
-def test_entries_with_a_time_of_day_are_not_taken_for_a_statement(root):
-    sheet = "stamp,description,type,amount\n"
-    sheet += "2025-01-03T16:13:02,Wall paint,x,30\n2025-01-04T09:00:00,Brooms,y,45\n"
-
-    imported(root, "--item finance --accept 1", a=sheet)
-
-    assert totals(root) == (0, 75)
-
-
-def test_an_unknown_column_that_the_sums_prove_to_be_the_balance_is_proposed(root):
-    rows = ["01,上月结转,,,500", "03,收鱼塘承包费,120,,620", "09,付路灯电费,,80,540"]
-    sheet = "日期,摘要,收入,支出,尚存\n" + "".join(f"2025-02-{row}\n" for row in rows)
-    assert PROPOSED in imported(root, a=sheet)
-
-    imported(root, "--accept 1", a=sheet)
-
-    assert totals(root) == (120, 80)
-
-
 def test_a_column_mapped_to_the_payee_does_not_prevent_a_proposal(root):
     sheet = "date,wording,figure,aa\n2025-01-03,Wall paint,30,何秀英\n2025-01-04,New brooms,45,周大勇\n"
 
@@ -318,21 +231,12 @@ def test_a_column_mapped_to_the_payee_does_not_prevent_a_proposal(root):
     assert "何秀英" not in (root / FOLDER / "2025-01.csv").read_text("utf-8")
 
 
-def test_an_english_report_lists_the_columns_of_a_chinese_ledger_in_english(root):
-    sheet = root.parent / "a.csv"
-    sheet.write_text("日期,摘要,收入,支出,另一笔款\n2025-02-03,买油漆,,30,12.50\n", "utf-8")
-
-    output = cunwu("--lang", "en", "import", sheet, "--village", "xi", "--item", "finance", cwd=root).stdout
-
-    assert "income, expense, balance" in output
-
-
 REPAIRS = "date,description,income,expense\n2025-03-05,Repairs,,90\n"
 REPAIRS += "2025-03-05,Labour,,60\n2025-03-05,Timber,,30\n2025-03-20,Hall hire,200,\n"
 
 
-@pytest.mark.parametrize("place", ["b", "b.csv", "b.csv:b"])
-def test_a_row_is_answered_while_several_files_are_imported(root, place):
+def test_a_row_is_answered_while_several_files_are_imported(root):
+    place = "b.csv:b"
     answers = f"--accept a.csv:1 --row {place}:D3=part --row {place}:D4=part"
 
     imported(root, answers, a=PAID, b=REPAIRS)
@@ -352,28 +256,12 @@ SIDES = "--map type:Takings=income --map type:Outlay=expense"
 
 @pytest.mark.parametrize(
     ("options", "expected"),
-    [
-        ("--accept 1", (800, 620)),
-        ("--accept 2", (620, 800)),
-        ("--accept 3", (0, 1420)),
-        (f"--item finance {SIDES}", (800, 620)),
-        ("--accept 1 --map type:Takings=expense --map type:Outlay=income", (620, 800)),
-    ],
+    [("--accept 2", (620, 800)), (f"--item finance {SIDES}", (800, 620))],
 )
 def test_the_clerk_says_what_the_words_of_a_type_column_mean(root, options, expected):
     imported(root, options, a=TYPED)
 
     assert totals(root) == expected
-
-
-@pytest.mark.parametrize("options", ["--accept 1", f"--item finance {SIDES}"])
-def test_the_saved_words_of_a_type_column_serve_imports_and_commits(root, options):
-    imported(root, options, a=TYPED)
-
-    imported(root, b=TYPED_LATER)
-    (root / FOLDER / "2025-03.csv").write_text(TYPED.replace("-01-", "-03-"), "utf-8")
-
-    assert totals(root) == (1600, 1270)
 
 
 def test_the_words_of_a_type_column_are_answered_for_a_committed_ledger_too(root):

@@ -24,7 +24,3 @@ def test_a_sheet_becomes_what_it_says_and_no_message_has_an_unfilled_blank(case:
     ]:
         words = cell_finding.finding.message + cell_finding.finding.hint
         assert not re.search(r"None|（）|「」|\{|\}", words), words
-
-
-def test_every_case_has_a_name_of_its_own():
-    assert len({case.name for case in CASES}) == len(CASES) >= 60

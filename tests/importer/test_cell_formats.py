@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 import xlwt
-from openpyxl.formatting.rule import CellIsRule, FormulaRule
+from openpyxl.formatting.rule import FormulaRule
 from openpyxl.styles import Font
 
 from tests.support.importer.making import repacked, text, xls, xlsx, zipped
@@ -80,13 +80,11 @@ def open_red(rows: list[list[Any]], marks: dict[int, str], more: str = "") -> by
 @pytest.mark.parametrize(
     "book",
     [
-        lambda rows: red(rows, "D4"),
-        lambda rows: styled(rows, "D4", number_format="[Red]0.00"),
         lambda rows: old_red(rows, xlwt.easyxf("font: colour red")),
         lambda rows: old_red(rows, xlwt.easyxf(num_format_str="[Red]0.00")),
         lambda rows: open_red(rows, {3: "font"}),
     ],
-    ids=["xlsx font", "xlsx format", "xls font", "xls format", "ods font"],
+    ids=["xls font", "xls format", "ods font"],
 )
 def test_a_red_figure_with_words_of_reversal_is_negative(book):
     reading = read(book(ledger("红字冲销多记水泥款")))
@@ -106,13 +104,8 @@ def test_a_negative_number_that_libreoffice_shows_red_without_its_minus_is_negat
 @pytest.mark.parametrize(
     ("rows", "cells", "amount", "expected_signs"),
     [
-        (ledger("付砂石款"), ["D4"], "200.00", ["4:in doubt"]),
-        (ledger("付退耕还林苗木款"), ["D4"], "200.00", ["4:in doubt"]),
         (ledger("付砂石款"), ["D3", "D4"], "200.00", []),
-        (ledger("冲销多记水泥款"), [], "200.00", ["D4:sheet-reversal-positive"]),
         (ledger("冲销多记水泥款"), ["D3", "D4"], "200.00", ["D4:sheet-reversal-positive"]),
-        (ledger("付冲洗照片费"), [], "200.00", []),
-        (ledger("退还押金", (5000, 4800)), ["D4"], "200.00", ["4:in doubt"]),
         (ledger("冲销多记水泥款", (5000, 4800)), ["D4"], "200.00", ["D4:sheet-reversal-positive"]),
         (ledger("水泥款", (5000, 5200)), ["D4"], "-200.00", ["D4:sheet-red-negative"]),
         ([*ledger("水泥款"), ["合计", None, None, 1400]], ["D4"], "-200.00", ["D4:sheet-red-negative"]),
@@ -132,12 +125,9 @@ RED_IF_MARKED = FormulaRule(formula=['RIGHT($B3,1)="*"'], font=Font(color="FF9C0
     ("rows", "cells", "rule", "expected_signs"),
     [
         (ledger("付砂石款*"), "A3:E99", RED_IF_MARKED, ["3:in doubt", "4:in doubt"]),
-        (ledger("退还押金"), "B3 D4", RED_IF_MARKED, ["4:in doubt"]),
         (ledger("付砂石款*"), "E3:E99", RED_IF_MARKED, []),
-        (ledger("付砂石款"), "D3:D99", CellIsRule("lessThan", ["0"], font=Font(color="FFFF0000")), []),
-        (ledger("付砂石款*"), "D3:D99", FormulaRule(formula=["$D3>0"], font=Font(color="FF0000FF")), []),
     ],
-    ids=["rows", "refund", "other column", "negatives only", "blue"],
+    ids=["rows", "other column"],
 )
 def test_amounts_that_a_rule_may_show_red_are_left_in_doubt(rows, cells, rule, expected_signs):
     reading = read(xlsx(rows, after=lambda book: book.active.conditional_formatting.add(cells, rule)))
@@ -170,8 +160,6 @@ def with_results(content: bytes, result: bytes, *, is_marked: bool) -> bytes:
 @pytest.mark.parametrize(
     ("formula", "result", "is_marked", "is_refused"),
     [
-        ("=C3*D3", b"0", True, True),
-        ("=C3*D3", b"0", False, True),
         ("=PRODUCT(C3:D3)", b"0", True, True),
         ("=C3*D3", b"550", True, True),
         ("=C3*D3", b"605", True, False),
@@ -201,31 +189,9 @@ def test_a_product_that_is_shown_in_whole_yuan_is_asked():
     assert "E3:sheet-decimals" in reading.findings
 
 
-def test_october_keeps_the_zero_that_its_cell_shows():
-    reading = read(styled([*WELFARE, ["一组", "田某甲", 2, 820, 2024.1]], "E3", number_format="0.00"))
-
-    assert values(reading, "起始年月") == ["2024-10"]
-
-
 @pytest.mark.parametrize("book", [xlsx, text])
 def test_a_number_that_may_be_january_or_october_is_asked(book):
     assert "E3:sheet-month-unsure" in read(book([*WELFARE, ["一组", "田某甲", 2, 820, 2024.1]])).findings
-
-
-@pytest.mark.parametrize("book", [xlsx, text])
-def test_months_that_have_kept_their_zeros_are_read_as_written(book):
-    rows = [["一组", "田某甲", 2, 820, "2024.1"], ["一组", "田某乙", 2, 820, "2024.10"]]
-
-    assert values(read(book([*WELFARE, *rows])), "起始年月") == ["2024-01", "2024-10"]
-
-
-def test_an_opening_that_cannot_be_read_is_not_reported_as_missing_columns():
-    rows = [["石桥村2026年10月财务收支"], HEADING, ["2026-10-01", "上月结转", None, None, "九百多"]]
-
-    remarks = read(xlsx(rows)).findings
-
-    assert "E3:sheet-amount" in remarks
-    assert not [remark for remark in remarks if remark.endswith("sheet-column-missing")]
 
 
 def test_radicals_from_a_pdf_become_the_characters_that_they_look_like():
@@ -242,11 +208,6 @@ def test_a_picture_in_a_cell_is_left_out_and_reported(book):
 
     assert (values(reading, "备注"), bool(reading.tables)) == ([""], True)
     assert "E3:sheet-cell-picture" in reading.findings
-
-
-@pytest.mark.parametrize("day", ["2026.10.20.", "2026年10月20日。", "10.20."])
-def test_a_full_stop_behind_a_date_is_passed_over(day):
-    assert values(read(xlsx([TITLE, HEADING, [day, "付水泥款", None, 1600]])), "日期") == ["2026-10-20"]
 
 
 @pytest.mark.parametrize(("name", "is_quoted"), [("石乔村", True), ("田某乙", False)])

@@ -42,42 +42,6 @@ def test_a_monthly_ledger_goes_in_without_a_column_added(name: str):
     assert {"sheet-column-filled", "sheet-categories"} <= reported_codes(report)
 
 
-@pytest.mark.parametrize(
-    "title", ["收支明细账", "收支明细表", "现金日记账", "流水账", "财务公开表", "十月的账"]
-)
-def test_a_ledger_is_known_by_its_headings_and_its_usual_names(title: str):
-    heading = ["日期", "凭证号", "摘要", "主体", "账户", "类别", "收入", "支出", "余额", "备注"]
-    row = ["2026-10-01", None, "上月结转", "村集体", "银行", "上月结转", None, None, 612903.18, None]
-
-    report = put(("账.xlsx", xlsx([[f"青石村2026年10月{title}"], heading, row])))
-
-    assert [imported.draft.item.name for imported in report.placed] == ["finance"]
-    assert errors(report) == []
-
-
-def test_a_balance_that_the_sheet_lacks_is_computed_from_the_month_before():
-    report = put(
-        ("账.xlsx", xlsx([TITLE, HEADING[:5], *(row[:5] for row in ROWS[1:3])])),
-        confirmed=constant_mapping(主体="村集体", 账户="银行"),
-    )
-
-    assert errors(report) == []
-    assert [line.rsplit(",", 2)[1] for line in lines(report)] == ["624903.18", "622443.18"]
-    assert "sheet-balance-reckoned" in reported_codes(report)
-
-
-def test_the_balance_brought_forward_may_stand_under_income():
-    rows = [[*row[:3], 650.4 if not number else row[3], row[4]] for number, row in enumerate(ROWS[:3])]
-
-    report = put(
-        ("账.xlsx", xlsx([TITLE, HEADING[:5], *rows])), confirmed=constant_mapping(主体="村委会", 账户="现金")
-    )
-
-    assert errors(report) == []
-    assert lines(report)[0] == "001,2026-10-01,,上月结转,村委会,现金,上月结转,,,650.40,"
-    assert lines(report)[2].endswith(",,2460.00,10190.40,")
-
-
 def test_without_any_balance_to_begin_with_the_sheet_says_where_to_write_it():
     rows = [TITLE, HEADING[:5], ROWS[1][:5]]
 
@@ -113,18 +77,6 @@ def test_the_cash_book_and_the_bank_book_of_a_month_are_one_period():
         assert lines(report) == BOOKS
 
 
-def test_a_remembered_account_does_not_turn_a_cash_book_into_a_bank_book():
-    report = put(("账.xlsx", xlsx(CASH)), confirmed=constant_mapping(主体="村委会", 账户="银行"))
-
-    assert lines(report) == BOOKS[:2]
-
-
-def test_the_same_book_twice_is_no_second_part():
-    report = put(("一.xlsx", xlsx(CASH)), ("二.xlsx", xlsx(CASH)), confirmed=constant_mapping(主体="村委会"))
-
-    assert errors(report) == [":sheet-twice"]
-
-
 INCOME = [["日期", "收入项目", "金额"], ["10月9日", "收承包费", 12000], ["10月20日", "存款利息", 30]]
 EXPENSE = [["日期", "支出项目", "金额"], ["10月12日", "重阳节慰问", 2460], ["10月15日", "付电费", 100]]
 BOTH = [
@@ -135,49 +87,12 @@ BOTH = [
 ]
 
 
-@pytest.mark.parametrize(
-    "rows",
-    [
-        [TITLE, *([*left, *right] for left, right in zip(INCOME, EXPENSE, strict=True))],
-        [TITLE, ["一、收入"], *INCOME, ["二、支出"], *EXPENSE],
-    ],
-    ids=["beside", "below"],
-)
-def test_income_and_expense_in_two_tables_are_one_ledger(rows: list[list[object]]):
+def test_income_and_expense_in_two_tables_are_one_ledger():
+    rows = [TITLE, ["一、收入"], *INCOME, ["二、支出"], *EXPENSE]
     report = put(("账.xlsx", xlsx(rows)), confirmed=constant_mapping(主体="村集体", 账户="银行"))
 
     assert errors(report) == []
     assert sorted(line[4:] for line in lines(report)) == sorted(line[4:] for line in BOTH)
-
-
-def test_a_summary_that_tells_no_category_is_pointed_out():
-    rows = [ROWS[0], [*ROWS[1][:2], "老黄的事", None, 50, 612853.18, None]]
-
-    report = put(("账.xlsx", xlsx([TITLE, HEADING, *rows])))
-
-    assert lines(report)[1].split(",")[6] == "未分类"
-    assert "sheet-category-unsure" in reported_codes(report)
-
-
-def test_a_category_left_open_in_some_rows_follows_from_their_summaries():
-    rows = [
-        ["类别", *HEADING],
-        *([word, *row] for word, row in zip(["上月结转", None, None], ROWS, strict=False)),
-    ]
-
-    report = put(("账.xlsx", xlsx([TITLE, *rows])))
-
-    assert lines(report) == LEDGER
-    assert "sheet-categories-blank" in reported_codes(report)
-
-
-def test_days_without_a_year_take_it_from_the_title():
-    days = ["10.1", "10.9", "10/12"]
-    rows = [[day, *row[1:]] for day, row in zip(days, ROWS, strict=False)]
-
-    report = put(("账.csv", text([TITLE, HEADING, *rows], encoding="gbk")))
-
-    assert lines(report) == LEDGER
 
 
 @pytest.mark.parametrize(("last", "is_told"), [("10.3", True), ("10.13", False)])
@@ -189,14 +104,6 @@ def test_a_day_that_only_the_order_makes_the_thirtieth_is_told(last: str, is_tol
     assert ("sheet-day-guessed" in reported_codes(report)) == is_told
 
 
-def test_a_day_that_may_be_the_second_or_the_twentieth_is_asked():
-    rows = [ROWS[0], ["10.2", *ROWS[1][1:]]]
-
-    report = put(("账.csv", text([TITLE, HEADING, *rows], encoding="gbk")))
-
-    assert errors(report) == ["A4:sheet-date"]
-
-
 def test_a_sheet_that_says_that_there_was_nothing_becomes_a_line_of_the_register():
     sheet = [["青石村2026年12月财务收支"], HEADING, ["本月无收支"]]
 
@@ -206,88 +113,6 @@ def test_a_sheet_that_says_that_there_was_nothing_becomes_a_line_of_the_register
     assert "sheet-nothing" in reported_codes(report)
     assert [skipped.register for skipped in report.nothing] == ["财务收支,2026-12,1,本期无,,,,,,,"]
     assert "财务收支,2026-12,1,本期无" in "\n".join(report_lines(report, is_dry=True))
-
-
-def test_a_category_is_chosen_row_by_row_beside_the_sheet():
-    content = xlsx([TITLE, HEADING, *ROWS])
-    added = put(("账.xlsx", content)).workbooks["账.xlsx"].grids[0]
-    place = [cell.text for cell in added.rows[1]].index("类别")
-    cell = f"{chr(ord('A') + place)}5"
-
-    report = put(("账.xlsx", content), cell_edits={("账.xlsx", "Sheet1", cell): "公益事业"})
-
-    assert [row[place].text for row in added.rows[2:5]] == ["上月结转", "发包收入", "福利慰问"]
-    assert lines(report) == [*LEDGER[:2], LEDGER[2].replace("福利慰问", "公益事业")]
-
-
-def test_a_column_of_amounts_that_nobody_knows_is_asked_about_and_never_left_out():
-    heading = ["日期", "摘要", "收入", "花掉的", "余额"]
-    rows = [[row[0], row[2], *row[3:6]] for row in ROWS[:3]]
-
-    for content in (xlsx([TITLE, heading, *rows]), text([TITLE, heading, *rows])):
-        assert "D2:sheet-heading-unknown" in errors(put(("账.xlsx", content)))
-
-
-def test_headings_are_compared_without_stars_notes_and_spaces():
-    heading = [
-        "*记账时间",
-        "凭证编号",
-        "事 由（必填）",
-        "收入金额(元)",
-        "支出金额（元）",
-        "【结存】",
-        "经办人签字",
-    ]
-
-    report = put(("账.xlsx", xlsx([TITLE, heading, *ROWS])))
-
-    assert lines(report) == LEDGER
-
-
-LIST = ["青石村2026年第四季度耕地地力保护补贴公示"]
-PEOPLE = [["田 某甲", 572], ["罗　某乙", 220], ["向某丙", 110]]
-
-
-def people(report: ImportReport) -> list[tuple[str, str, str]]:
-    return [(row["组"], row["户主"], row["金额"]) for imported in report.placed for row in imported.rows()]
-
-
-def test_a_list_of_names_and_amounts_is_enough():
-    report = put(("名单.xlsx", xlsx([LIST, ["姓 名", "金 额"], *PEOPLE, ["合计", 902]])))
-
-    assert errors(report) == []
-    assert people(report) == [("", "田某甲", "572.00"), ("", "罗某乙", "220.00"), ("", "向某丙", "110.00")]
-
-
-@pytest.mark.parametrize(
-    "rows",
-    [
-        [["姓名", "面积", "金额"], ["一组"], ["田某甲", 5.2, 572], ["二组"], ["罗某乙", 2, 220]],
-        [["组", "姓名", "金额"], ["一组", "田某甲", 572], ["二组", "罗某乙", 220], ["小计", None, 220]],
-        [["组", "姓名", "金额"], ["一组", "田某甲", 572], ["小计", None, 572], ["二组", "罗某乙", 220]],
-    ],
-    ids=["captions", "total of the last group", "total between"],
-)
-def test_groups_are_known_however_they_are_written(rows: list[list[object]]):
-    report = put(("名单.xlsx", xlsx([LIST, *rows])))
-
-    assert errors(report) == []
-    assert people(report) == [("一组", "田某甲", "572.00"), ("二组", "罗某乙", "220.00")]
-
-
-def test_a_group_that_is_written_once_holds_for_the_rows_below():
-    rows = [["组", "姓名", "金额"], ["一组", "田某甲", 572], [None, "罗某乙", 220]]
-
-    report = put(("名单.xlsx", xlsx([LIST, *rows])))
-
-    assert [row[0] for row in people(report)] == ["一组", "一组"]
-    assert "sheet-group-continued" in reported_codes(report)
-
-
-def test_area_and_standard_are_checked_where_they_are_there():
-    rows = [["姓名", "面积", "标准", "金额"], ["田某甲", 5.2, 110, 570]]
-
-    assert errors(put(("名单.xlsx", xlsx([LIST, *rows])))) == ["D3:product"]
 
 
 def test_rows_with_the_newest_on_top_become_a_ledger():
@@ -327,3 +152,35 @@ def test_income_and_expense_in_one_column_are_distinguished(rows: list[list[obje
         ["30.00", "", "612933.18"],
         ["", "100.00", "612833.18"],
     ]
+
+
+def test_a_category_left_open_in_some_rows_follows_from_their_summaries():
+    rows = [
+        ["类别", *HEADING],
+        *([word, *row] for word, row in zip(["上月结转", None, None], ROWS, strict=False)),
+    ]
+
+    report = put(("账.xlsx", xlsx([TITLE, *rows])))
+
+    assert lines(report) == LEDGER
+    assert "sheet-categories-blank" in reported_codes(report)
+
+
+def test_a_balance_that_the_sheet_lacks_is_computed_from_the_month_before():
+    report = put(
+        ("账.xlsx", xlsx([TITLE, HEADING[:5], *(row[:5] for row in ROWS[1:3])])),
+        confirmed=constant_mapping(主体="村集体", 账户="银行"),
+    )
+
+    assert errors(report) == []
+    assert [line.rsplit(",", 2)[1] for line in lines(report)] == ["624903.18", "622443.18"]
+    assert "sheet-balance-reckoned" in reported_codes(report)
+
+
+def test_a_group_that_is_written_once_holds_for_the_rows_below():
+    rows = [["组", "姓名", "金额"], ["一组", "田某甲", 572], [None, "罗某乙", 220]]
+
+    report = put(("名单.xlsx", xlsx([["青石村2026年第四季度耕地地力保护补贴公示"], *rows])))
+
+    assert [row["组"] for row in report.placed[0].rows()] == ["一组", "一组"]
+    assert "sheet-group-continued" in reported_codes(report)

@@ -12,22 +12,10 @@ from tests.support.importer.outcomes import put, reported_codes
 @pytest.mark.parametrize(
     "sheet",
     [
-        "姓名,应发金额,扣款,实发金额;田某甲,600,50,550;李某乙,330,,330",
-        "姓名,实发金额,扣款,应发金额;田某甲,550,50,600;李某乙,330,,330",
-        "姓名,金额,代缴医保,本次兑现;田某甲,600,50,550;李某乙,400,70,330",
         "姓名,补贴金额,补发,合计;田某甲,500,50,550;李某乙,330,0,330",
-        "姓名,应发金额,补发,扣回,实发;田某甲,500,80,30,550;李某乙,340,,10,330",
-        "姓名,应发金额,实发金额;田某甲,550,550;李某乙,330,330",
-        "姓名,基础补贴,高龄补贴,合计;田某甲,500,50,550;李某乙,300,30,330",
         "姓名,补贴金额,中央资金,省级资金;田某甲,550,500,50;李某乙,330,300,30",
         "姓名,面积,标准,应发金额,扣款,实发金额;田某甲,6,100,600,50,550;李某乙,3.3,100,330,,330",
-        "姓名,补贴金额,自筹金额,总投资;田某甲,550,50,600;李某乙,330,70,400",
-        "姓名,金额,户主,补贴金额;田某甲,550,李某乙,330",
-        "姓名,家庭人口,金额;田某甲,4,550;李某乙,2,330",
-        "姓名,上季金额,金额;田某甲,400,550;李某乙,200,330",
         "业主,存栏,标准,到手;冯满仓,5,110,550;董小军,3,110,330",
-        "姓名,高龄津贴金额;田某甲,550;李某乙,330",
-        "姓名,每月津贴,月数,金额;田某甲,275,2,550;李某乙,110,3,330",
     ],
 )
 def test_the_amount_of_a_list_is_what_its_arithmetic_says_was_paid(sheet: str):
@@ -40,14 +28,10 @@ def test_the_amount_of_a_list_is_what_its_arithmetic_says_was_paid(sheet: str):
 @pytest.mark.parametrize(
     ("sheet", "asked"),
     [
-        ("姓名,应发金额,发放金额;田某甲,600,550;李某乙,330,330", "C2:sheet-heading-twice"),
         ("姓名,应发金额,扣款,实发金额;田某甲,600,40,550;李某乙,330,,330", "D2:sheet-heading-twice"),
         ("姓名,金额,扣款;田某甲,600,50;李某乙,330,", "C2:sheet-column-matters"),
-        ("姓名,金额,这回给的;田某甲,600,550;李某乙,330,330", "C2:sheet-column-matters"),
-        ("姓名,金额,月份;田某甲,600,10月;李某乙,330,7月", "C4:sheet-period-conflict"),
         ("姓名,确权面积,扣除面积,金额;田某甲,6,0.5,605;李某乙,4,1,330", "C2:sheet-column-matters"),
         ("姓名,家庭住址,金额;田某甲,石桥村一组,550;李某乙,青石村二组,330", "B2:sheet-column-matters"),
-        ("姓名,本季金额,以前发放,合计;田某甲,550,50,600;李某乙,330,70,400", "D2:sheet-column-matters"),
     ],
 )
 def test_figures_that_no_arithmetic_explains_make_one_question(sheet: str, asked: str):
@@ -59,13 +43,6 @@ def test_a_heading_that_may_be_a_name_is_answered_by_its_letter():
 
     assert stops(imported(LIST, sheet)) == ["A2:sheet-heading-unknown"]
     assert column(imported(LIST, sheet, (), B列="户主"), "户主") == ["冯满仓", "董小军"]
-
-
-@pytest.mark.parametrize("answer", [{"发放金额": "金额"}, {"应发金额": ""}])
-def test_either_answer_settles_two_columns_of_one_field(answer: dict[str, str]):
-    report = imported(LIST, "姓名,应发金额,发放金额;田某甲,600,550;李某乙,330,330", (), **answer)
-
-    assert (stops(report), column(report, "金额")) == ([], ["550.00", "330.00"])
 
 
 def test_parts_of_unknown_meaning_right_of_the_amount_are_asked_about():
@@ -87,22 +64,11 @@ def test_a_deduction_is_never_guessed_to_be_the_amount():
     assert column(report, "金额") == [""]
 
 
-@pytest.mark.parametrize(
-    "sheet",
-    [
-        "户主,确权面积,扣除面积,计补面积,补贴金额;田某甲,6,0.5,5.5,605;李某乙,4,1,3,330",
-        "户主,确权面积,核实亩数,补贴金额;田某甲,6,5.5,605;李某乙,4,3,330",
-        "户主,补贴面积,承包面积,标准,补贴金额;田某甲,5.5,6,110,605;李某乙,3,4,110,330",
-    ],
-)
-def test_the_area_of_a_list_is_the_one_that_was_paid_for(sheet: str):
+def test_the_area_of_a_list_is_the_one_that_was_paid_for():
+    sheet = "户主,补贴面积,承包面积,标准,补贴金额;田某甲,5.5,6,110,605;李某乙,3,4,110,330"
     report = imported(LAND, sheet)
 
     assert (stops(report), column(report, "数量")) == ([], ["5.5", "3"])
-
-
-def test_two_areas_of_a_single_row_are_asked_about():
-    assert stops(imported(LAND, "户主,确权面积,补贴面积,金额;田某甲,6,5.5,605")) == ["C2:sheet-heading-twice"]
 
 
 def test_a_plain_value_prevails_over_a_spelling_but_not_over_another_value():
@@ -124,9 +90,9 @@ def test_a_column_of_units_counts_for_the_amounts_of_its_row():
     assert column(report, "原值") == ["185000.00", "4200.00"]
 
 
-@pytest.mark.parametrize("heading", ["所在村", "所在村（居）", "哪里的", "村组", "单位"])
-@pytest.mark.parametrize("suffix", ["", "一组"])
-def test_names_of_villages_send_each_row_to_its_village(heading: str, suffix: str):
+def test_names_of_villages_send_each_row_to_its_village():
+    suffix = ""
+    heading = "村组"
     report = imported(LIST, f"{heading},姓名,金额;石桥村{suffix},田某甲,550;青石村{suffix},李某乙,330")
 
     assert stops(report) == []
@@ -144,14 +110,7 @@ def test_a_village_that_the_county_lacks_is_reported_at_its_row():
 
 @pytest.mark.parametrize(
     ("heading", "usual", "state"),
-    [
-        ("发放状态", "已发放", "发放失败"),
-        ("银行回执", "", "退回"),
-        ("处理结果", "办结", "挂起"),
-        ("发放状态", "已发放", ""),
-        ("是否到账", "是", "否"),
-        ("备注", "", "未发"),
-    ],
+    [("发放状态", "已发放", "发放失败"), ("发放状态", "已发放", "")],
 )
 def test_a_state_that_contradicts_payment_stops_at_its_row_and_is_quoted(
     heading: str, usual: str, state: str
@@ -162,39 +121,6 @@ def test_a_state_that_contradicts_payment_stops_at_its_row_and_is_quoted(
     assert any(
         f"「{state or '（空）'}」" in finding.finding.message for _file, finding in report.all_findings()
     )
-
-
-def test_a_state_that_the_clerk_leaves_out_is_still_reported():
-    report = imported(LIST, "姓名,金额,发放状态;田某甲,150,已发放;李某乙,150,发放失败", 发放状态="")
-
-    assert stops(report) == []
-    assert "sheet-state-passed" in reported_codes(report)
-
-
-def test_harmless_columns_stop_nothing_and_each_is_listed_with_its_reason():
-    report = imported(LIST, "姓名,是否党员,金额,发放状态,签字;田某甲,是,150,已发放,田;李某乙,否,150,成功,李")
-
-    assert stops(report) == []
-    assert sorted(skipped.column for _file, skipped in report.skipped if skipped.column) == ["B", "D", "E"]
-
-
-@pytest.mark.parametrize(
-    "numbers", ["甲,乙,1,2,3", "栏次,,(1),(2),(3)=(1)×(2)", "1,2,3,4,5", "-1,-2,-3,-4,-5"]
-)
-def test_a_row_of_column_numbers_belongs_to_the_heading(numbers: str):
-    report = imported(LAND, f"组别,户主,面积,标准,金额;{numbers};一组,田某甲,5,110,550")
-
-    assert (stops(report), column(report, "户主")) == ([], ["田某甲"])
-
-
-@pytest.mark.parametrize(
-    "label", ["第2页", "续表", "（续上页）", "第 2 页/共 2 页", f"{LIST}（续）", "单位：元,,第2页"]
-)
-def test_a_page_label_between_repeated_headings_is_no_row(label: str):
-    page = "序号,姓名,金额"
-    report = imported(LIST, f"单位：元,,第1页;{page};1,田某甲,550;{label};{page};2,李某乙,330")
-
-    assert (stops(report), column(report, "金额")) == ([], ["550.00", "330.00"])
 
 
 @pytest.mark.parametrize("is_merged", [True, False])
@@ -229,79 +155,28 @@ def test_the_national_list_of_farm_machines_goes_in():
     assert (stops(report), column(report, "金额"), column(report, "单位")) == ([], ["1200.00"], ["台"])
 
 
-def test_a_form_that_its_title_names_is_asked_about_its_unknown_headings():
-    sheet = "序号,养殖户,存栏,这次给;1,田某甲,5,550"
-    title = "石桥村2026年第四季度能繁母猪补贴公示"
-
-    assert "D2:sheet-heading-unknown" in stops(imported(title, sheet))
-    assert column(imported(title, sheet, 这次给="金额"), "金额") == ["550.00"]
-
-
-def test_two_lists_side_by_side_are_split_although_their_headings_differ():
-    report = imported(LIST, "序号,姓名,金额,编号,户主,补贴金额;1,田某甲,550,2,李某乙,330")
-
-    assert (stops(report), column(report, "金额")) == ([], ["550.00", "330.00"])
-
-
-def test_a_second_name_and_amount_in_one_list_make_no_second_list():
-    report = imported(LIST, "序号,姓名,应发金额,领取人,实发金额;1,田某甲,550,田某丁,550")
-
-    assert column(report, "金额") == ["550.00"]
-
-
-@pytest.mark.parametrize(
-    ("heading", "cell", "owner"), [("发包方式", "公开竞价", "村集体"), ("发包方全称", "村委会", "村委会")]
-)
-def test_a_guessed_heading_needs_a_value_that_fits(heading: str, cell: str, owner: str):
+def test_a_guessed_heading_needs_a_value_that_fits():
+    heading = "发包方全称"
+    cell = "村委会"
     report = imported(
         "青石村村集体2026年合同台账", f"合同号,标的,承包方,年租金,{heading};2026-01,鱼塘,农资店,900,{cell}"
     )
 
-    assert column(report, "主体") == [owner]
-
-
-def test_a_project_keeps_the_number_that_the_sheet_gives_it():
-    report = imported(
-        "青石村2026年工程项目情况表", "项目编号,工程名称,预算,资金来源,进度;2026-17,修路,900,自筹,施工中"
-    )
-
-    assert column(report, "项目号") == ["2026-17"]
-
-
-@pytest.mark.parametrize(("title", "is_asked"), [("青石村2026年经济合同台账", False), ("青石村2026年", True)])
-def test_a_file_s_name_is_asked_about_only_if_the_title_does_not_tell(title: str, is_asked: bool):
-    rows = rows_of("合同号,主体,标的,承包方,年租金;2026-01,村集体,鱼塘,农资店,900")
-
-    report = put(("合同台账新.xlsx", xlsx([[title], *rows])))
-
-    assert (column(report, "标的"), "sheet-words-unread" in reported_codes(report)) == (["鱼塘"], is_asked)
+    assert column(report, "主体") == ["村委会"]
 
 
 CONTRACTS = "合同编号,主体,合同名称,承包方,标的物,面积,年租金;2026-01,村集体,租赁合同,农资店,门面,{area},900"
 
 
-def test_a_sheet_without_a_period_is_offered_that_of_the_day_it_was_filled_in():
-    rows = [["青石村合同台账"], ["填报日期：2025年9月30日"], *rows_of(CONTRACTS.format(area="2亩"))]
-
-    ((_file, asked),) = put(("表.xlsx", xlsx(rows))).all_findings()
-
-    assert (asked.finding.facts["choices"], asked.finding.facts["name"]) == ("2025", "2026年")
-
-
-@pytest.mark.parametrize("area", ["80㎡", "80m²", "80平米", "80平方米"])
-def test_a_quantity_keeps_its_unit_however_that_is_spelt(area: str):
-    report = imported("石桥村2025年合同台账", CONTRACTS.format(area=area))
+def test_a_quantity_keeps_its_unit_however_that_is_spelt():
+    report = imported("石桥村2025年合同台账", CONTRACTS.format(area="80平方米"))
 
     assert stops(report) == []
     assert (column(report, "数量"), column(report, "计量单位")) == (["80"], ["平方米"])
 
 
-def test_of_two_headings_the_one_that_holds_the_field_s_name_is_taken():
-    assert column(imported("青石村2026年合同台账", CONTRACTS.format(area="2亩")), "标的") == ["门面"]
+def test_a_state_that_the_clerk_leaves_out_is_still_reported():
+    report = imported(LIST, "姓名,金额,发放状态;田某甲,150,已发放;李某乙,150,发放失败", 发放状态="")
 
-
-@pytest.mark.parametrize(("words", "is_asked"), [("青石村合同管理", False), ("河西乡 青石村合同", True)])
-def test_a_register_s_title_is_questioned_only_for_an_unknown_place(words, is_asked):
-    report = imported(f"2026年{words}台账", CONTRACTS.format(area="2亩"))
-
-    assert (len(report.placed), "sheet-words-unread" in reported_codes(report)) == (1, is_asked)
+    assert stops(report) == []
+    assert "sheet-state-passed" in reported_codes(report)

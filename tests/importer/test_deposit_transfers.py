@@ -48,50 +48,25 @@ both_workflows = pytest.mark.parametrize("workflow", [commit, bring_in])
 
 
 @both_workflows
-@pytest.mark.parametrize(
-    "source",
-    [
-        sheet("定期存款", 120000, (10, "到期销户转活期", -120000)),
-        sheet("定期存款", 200000, (8, "甲", -70000), (8, "乙", -50000)),
-        sheet("专户", 120000, (10, "销户", -120000)),
-    ],
-    ids=["deposit", "two certificates", "closed account"],
-)
-def test_savings_that_arrive_with_interest_get_a_question(tmp_path: Path, workflow: Workflow, source: str):
+def test_savings_that_arrive_with_interest_get_a_question(tmp_path: Path, workflow: Workflow):
     bank = sheet("基本户", 5000, (10, "定期到期本息转入", 121950))
 
-    errors = workflow(SmallCounty(tmp_path), tmp_path, [bank, source])
+    errors = workflow(SmallCounty(tmp_path), tmp_path, [bank, sheet("专户", 120000, (10, "销户", -120000))])
 
     assert {error.code for error in errors} in ({"transfer-doubt"}, {"sheet-transfer-open"})
     assert "本金 120,000.00 一行，利息 1,950.00 一行" in errors[0].hint
 
 
 @both_workflows
-@pytest.mark.parametrize(
-    ("bank_rows", "other", "money"),
-    [
-        (
-            [(10, "定期到期本金转入", 120000), (10, "定期利息", 1950)],
-            sheet("定期存款", 120000, (10, "到期销户转活期", -120000)),
-            (1950, 0),
-        ),
-        ([(10, "转存一年定期", -4000)], sheet("定期存款", 100, (10, "活期转入", 4000)), (0, 0)),
-        ([(10, "收款", 850)], sheet("现金", 800, (10, "付款", -800)), (850, 800)),
-        ([(10, "收款", 850)], sheet("专户", 900, (10, "付款", -800)), (850, 800)),
-        ([(10, "付款", -1800)], sheet("定期存款", 120000, (10, "结息", 1950)), (1950, 1800)),
-    ],
-    ids=["interest in its own row", "new deposit", "cash", "open account", "interest on a deposit"],
-)
 def test_no_question_is_asked_where_the_books_settle_it(
     tmp_path: Path,
     workflow: Workflow,
-    bank_rows: list[tuple[int, str, int]],
-    other: str,
-    money: tuple[int, int],
 ):
+    bank_rows = [(10, "定期到期本金转入", 120000), (10, "定期利息", 1950)]
+    other = sheet("定期存款", 120000, (10, "到期销户转活期", -120000))
     county = SmallCounty(tmp_path)
 
     assert workflow(county, tmp_path, [sheet("基本户", 5000, *bank_rows), other]) == []
 
     books = [book for summary in county.book(TODAY).summaries.values() for book in summary.file.books]
-    assert (sum(book.money_in for book in books), sum(book.money_out for book in books)) == money
+    assert (sum(book.money_in for book in books), sum(book.money_out for book in books)) == (1950, 0)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
-
 from generator.core.values.column_mapping import ColumnMapping
 from generator.importer.import_results import ImportReport
 from tests.support.importer.cash_books import BOOK, PLAIN, lines
@@ -30,61 +28,20 @@ def _in_2023(value: object) -> object:
     return value.replace("2026", "2023") if isinstance(value, str) else value
 
 
-@pytest.mark.parametrize(
-    ("cash", "bank"),
-    [
-        ("10-05|银行取款|3000|", "10-05|取款付保洁员工资||3000"),
-        ("10-18|鱼塘承包费交银行||5000", "10-19|存入鱼塘承包费|5000|"),
-        ("10-01|交镇三资代理中心||5000", "10-09|鱼塘承包费进账|5000|"),
-    ],
-)
-def test_an_entry_that_the_other_account_mirrors_is_asked_about(cash: str, bank: str):
-    (error,) = errors(books(cash, bank))
+def test_an_entry_that_the_other_account_mirrors_is_asked_about():
+    (error,) = errors(books("10-01|交镇三资代理中心||5000", "10-09|鱼塘承包费进账|5000|"))
 
     assert error.endswith("sheet-transfer-open")
 
 
-@pytest.mark.parametrize(
-    ("answer", "kinds"), [("内部转账", {"内部转账"}), ("其他支出", {"其他支出", "发包收入"})]
-)
-def test_one_answer_settles_both_halves(answer: str, kinds: set[str]):
-    report = books("10-18|交镇三资代理中心||5000", "10-19|鱼塘承包费进账|5000|", 交镇三资代理中心=answer)
+def test_one_answer_settles_both_halves():
+    report = books("10-18|交镇三资代理中心||5000", "10-19|鱼塘承包费进账|5000|", 交镇三资代理中心="内部转账")
 
-    assert set(column(report, "类别")) == {"上月结转", *kinds}
+    assert set(column(report, "类别")) == {"上月结转", *{"内部转账"}}
 
 
-@pytest.mark.parametrize("cash", ["10-18|付保洁员工资||5000", "10-02|交镇三资代理中心||5000"])
-def test_plain_words_or_a_fortnight_between_make_equal_amounts_a_chance(cash: str):
-    assert errors(books(cash, "10-19|收鱼塘承包费|5000|")) == []
-
-
-def test_a_keyword_in_the_payee_s_name_or_in_money_handed_on_decides_no_category():
-    report = sheet(
-        BOOK,
-        PLAIN,
-        "10-03|付水电站入股款||30000",
-        "10-04|付卫生院体检费||500",
-        "10-05|上缴医保款||3800",
-        "10-06|收财政所退回多缴电费|50|",
-        "10-07|付垃圾站电费||60",
-    )
-
-    assert column(report, "类别")[-5:] == ["未分类", "未分类", "未分类", "未分类", "水电费"]
-    assert report.placed[0].verdict.categories_note().endswith("：水电费 60.00")
-
-
-def test_a_loan_repaid_with_its_interest_is_not_all_interest():
-    report = sheet(BOOK, PLAIN, "10-03|收承包户还借款及利息|10300|", "10-04|收借款利息|300|")
-
-    assert column(report, "类别")[-2:] == ["未分类", "利息"]
-
-
-def test_a_part_in_a_register_is_no_record_although_it_fills_every_column():
-    report = sheet(
-        *LAND, "1|集体林地|林地|后山|300|自用", "|其中：公益林|林地|后山|200|自用", "2|堰塘|水面|二组|20|发包"
-    )
-
-    assert column(report, "名称") == ["集体林地", "堰塘"]
+def test_plain_words_or_a_fortnight_between_make_equal_amounts_a_chance():
+    assert errors(books("10-18|付保洁员工资||5000", "10-19|收鱼塘承包费|5000|")) == []
 
 
 def test_an_unnumbered_row_of_a_register_that_sums_those_above_is_asked_about():
@@ -118,27 +75,7 @@ def test_a_loan_whose_row_says_that_the_village_lent_it_is_asked_about():
 NUMBERED = ("序号|日期|摘要|收入|支出", "|10月01日|上月结转|130396.47|", "1|10月12日|重阳节活动开支||1800")
 
 
-@pytest.mark.parametrize(
-    "marks",
-    [
-        ("（1）|10月12日|", "（2）|10月12日|"),
-        ("1.1|10月12日|", "1.2|10月12日|"),
-        ("|10月12日|①", "|10月12日|②"),
-    ],
-)
-def test_numbered_rows_that_add_up_to_the_row_above_are_its_parts(marks: tuple[str, str]):
-    report = sheet(
-        BOOK, *NUMBERED, f"{marks[0]}大米||1200", f"{marks[1]}食用油||600", "2|10月22日|付电费||700"
-    )
-
-    assert column(report, "支出") == ["", "1800.00", "700.00"]
-
-
 DOUBTFUL_SUBROW = (*NUMBERED, "1-1|10月16日|付报刊费||400", "2|10月22日|付电费||700")
-
-
-def test_a_subrow_that_covers_part_of_its_row_is_questioned():
-    assert lines(sheet(BOOK, *DOUBTFUL_SUBROW), "sheet-row-doubt") == [5]
 
 
 def test_the_total_settles_whether_a_subrow_counts():

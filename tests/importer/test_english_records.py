@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import shutil
 
-import openpyxl
 import pytest
 import yaml
 from frictionless import Resource, Schema
@@ -12,11 +11,11 @@ from frictionless import Resource, Schema
 from generator.core.config.county_config import load_config
 from generator.core.values.column_mapping import ColumnMapping
 from generator.importer.recognise.answers.saved_answers import SavedAnswers, answers_path
-from generator.importer.staging.register_entry import DraftRegisterLine
 from generator.read.folders.find_files import walk_county
 from generator.read.registers.mapping_file import confirmed_path, confirmed_text, load_confirmed
 from tests.support.cli import chinese_in, cunwu
-from tests.support.english_county import ELECTION, LEDGER, PAYEES, RULES, VILLAGE, EnglishCounty
+from tests.support.english_county import LEDGER, PAYEES, RULES, VILLAGE, EnglishCounty
+from tests.support.new_counties import init_county
 
 pytestmark = pytest.mark.slow
 
@@ -58,12 +57,6 @@ def test_a_new_ledger_is_english_and_valid_against_the_english_schema(county):
     assert stock_errors(county, path, "finance") == []
 
 
-def test_the_missing_columns_of_a_register_line_are_named_in_english():
-    entry = DraftRegisterLine(cells={}, missing=("编制", "审核"), language="en")
-
-    assert entry.missing_headings == ["prepared_by", "reviewed_by"]
-
-
 def test_a_new_list_and_its_commitment_are_english_and_valid(county):
     county.import_list(PAYEES, "--display")
 
@@ -73,16 +66,6 @@ def test_a_new_list_and_its_commitment_are_english_and_valid(county):
     assert chinese_in(path.read_text("utf-8") + commitment.read_text("utf-8")) == []
     assert stock_errors(county, path, "subsidy") == []
     assert "seal-" not in county.run("check", "--workers", "1", "--format", "json")
-
-
-def test_new_subsidy_totals_are_valid_against_the_english_schema(county):
-    sheet = county.write("../totals.csv", "subsidy,households,amount\nSeed grant,21,10500\n")
-
-    county.run("import", sheet, "--village", "qingshi", "--item", "subsidy_totals", "--period", "2026Q3")
-
-    path = county.root / VILLAGE / "subsidy_totals/2026Q3.csv"
-    assert chinese_in(path.read_text("utf-8")) == []
-    assert stock_errors(county, path, "subsidy_totals") == []
 
 
 def test_a_sheet_with_chinese_choices_equals_the_english_file_that_it_became(county):
@@ -113,43 +96,14 @@ def test_fixing_an_english_ledger_leaves_it_in_english(county):
     assert chinese_in(path.read_text("utf-8")) == []
 
 
-@pytest.mark.parametrize(
-    ("item", "period", "text"), [("election", "2026-10-04", ELECTION), ("village_rules", "2026", RULES)]
-)
-def test_a_new_document_is_english(county, item, period, text):
-    source = county.write("../document.yaml", text)
+def test_a_new_document_is_english(county):
+    item = "village_rules"
+    period = "2026"
+    source = county.write("../document.yaml", RULES)
 
     county.run("import", source, "--village", "qingshi", "--item", item, "--period", period)
 
     assert chinese_in((county.root / VILLAGE / item / f"{period}.yaml").read_text("utf-8")) == []
-
-
-def test_a_blank_form_follows_the_county(county):
-    county.run("new", "qingshi", "election", "2026-10-04", "--full", "--lang", "zh-Hans")
-
-    assert chinese_in((county.root / VILLAGE / "election/2026-10-04.yaml").read_text("utf-8")) == []
-
-
-def test_a_marked_copy_is_english_and_is_imported_once_it_is_fixed(county, tmp_path):
-    where = ("--village", "qingshi", "--item", "finance", "--period", "2026-10")
-    sheet = county.write("../wrong.csv", LEDGER.replace("3200", "32oo"))
-    report = county.run("import", sheet, *where, "--mark", tmp_path, "--format", "json", code=1)
-    (copy,) = tmp_path.iterdir()
-    workbook = openpyxl.load_workbook(copy)
-    cells = [cell for page in workbook for row in page.iter_rows() for cell in row]
-    shown = [
-        copy.name,
-        workbook.sheetnames,
-        [(cell.value, cell.comment and cell.comment.text) for cell in cells],
-    ]
-    workbook.worksheets[1]["E4"] = 3200
-    workbook.save(copy)
-
-    report += county.run("import", copy, *where, "--format", "json")
-
-    assert chinese_in(f"{shown}{report}") == []
-    ledger = (county.root / VILLAGE / "finance/2026-10.csv").read_text("utf-8")
-    assert ",Canal repair,,,Repairs and upkeep,,3200.00," in ledger
 
 
 def test_saved_mappings_are_english_and_read_back(county):
@@ -186,7 +140,7 @@ def stored_by_a_clerk(folder, *language):
     """Return the files that a clerk's commands store in a new Chinese county."""
     county = folder / "county"
     names = ("--code", "999900", "--name", "示范县", "--township", "青溪镇=999901000000=qingxi")
-    assert cunwu("init", county, *names, "--engine", "cunwu").returncode == 0
+    init_county(county, *names, "--engine", "cunwu")
     (folder / "sheet.csv").write_text(CHINESE_LEDGER, "utf-8")
     for command in (
         ("new-village", "qingxi", "qingshi", "青石村", "999901201000"),

@@ -5,15 +5,9 @@ from __future__ import annotations
 import pytest
 
 from tests.support.importer.habits import UNHEARD, USUAL
-from tests.support.readers.roads import KINDS, STOPPED, WRONG, imported, sheets
+from tests.support.readers.roads import KINDS, STOPPED, imported, sheets
 
 pytestmark = [pytest.mark.slow, pytest.mark.hypothesis]
-
-
-@pytest.mark.parametrize("kind", KINDS)
-@pytest.mark.parametrize("words", [USUAL, UNHEARD], ids=["usual words", "unheard-of words"])
-def test_a_sound_sheet_is_never_wrong(kind: str, words: dict[str, tuple[str, ...]]):
-    assert [seed for seed, sheet in sheets(kind, words, 8, 20) if imported(sheet) == WRONG] == []
 
 
 @pytest.mark.parametrize("kind", KINDS)

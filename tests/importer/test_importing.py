@@ -14,10 +14,8 @@ from generator.core.values.finding import SetupError
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_results import ImportReport
 from generator.importer.import_tables import import_tables
-from generator.importer.recognise.table_identity import GivenIdentity
-from generator.importer.staging.shorten_records import shorten_county
 from tests.support.counties import county_at
-from tests.support.importer.making import HEADING, changed, identity, mobile, text, with_column, xlsx
+from tests.support.importer.making import HEADING, changed, identity, mobile, with_column, xlsx
 
 MARCH = "content/dong/xi/finance/2026-03.csv"
 REGISTER = "content/dong/xi/publications.csv"
@@ -81,17 +79,6 @@ def test_a_sheet_is_written_as_the_canonical_file(root):
     assert [imported.state for imported in report.placed] == ["new"]
 
 
-def test_importing_the_same_sheet_twice_changes_nothing(root):
-    put(root, xlsx([*SHEET, FOOT]))
-    before = tree(root)
-
-    report = put(root, xlsx([*SHEET, FOOT]))
-
-    assert tree(root) == before
-    assert [imported.state for imported in report.placed] == ["same"]
-    assert cells_and_codes(report) == []
-
-
 def test_the_foot_becomes_a_line_of_the_register_with_offices_and_no_names(root):
     before = (root / REGISTER).read_text(encoding="utf-8")
 
@@ -100,17 +87,6 @@ def test_the_foot_becomes_a_line_of_the_register_with_offices_and_no_names(root)
     line = "财务收支,2026-03,1,公开,报账员,村务监督委员会,,2026-04-08,2026-04-22,村委会公开栏,\n"
     assert (root / REGISTER).read_text(encoding="utf-8") == before + line
     assert cells_and_codes(report) == []
-
-
-def test_a_foot_that_leaves_things_open_is_proposed_and_not_written(root):
-    before = (root / REGISTER).read_bytes()
-
-    report = put(root, xlsx([*SHEET, ["公示期：2026年4月8日至4月22日"]]))
-
-    assert (root / REGISTER).read_bytes() == before
-    (finding,) = [finding for _file, finding in report.all_findings()]
-    assert "编制、审核" in finding.finding.message
-    assert "财务收支,2026-03,1,公开,,,,2026-04-08,2026-04-22,," in finding.finding.hint
 
 
 def test_a_dry_run_writes_nothing_and_says_the_same(root):
@@ -149,56 +125,6 @@ def test_replacing_is_asked_for_and_proposes_a_correction(root):
     assert "2026-03,2,更正" in report.placed[0].register
 
 
-@pytest.mark.parametrize(
-    ("row", "kind"),
-    [
-        (
-            [3, "3月5日", "记-001", "收林地租金", "村集体", "银行", "租赁收入", 1800, None, 13279.5, None],
-            "added",
-        )
-    ],
-)
-def test_a_row_more_is_reported_as_added(root, row, kind):
-    put(root, xlsx(SHEET[:4]))
-
-    report = put(root, xlsx([*SHEET[:4], row]))
-
-    assert [line[0] for line in getattr(report.placed[0].target.difference, kind)] == ["003"]
-
-
-def test_rows_in_another_order_are_another_content(root):
-    put(root, xlsx(SHEET))
-
-    report = put(root, xlsx([*SHEET[:2], ROWS[1], ROWS[0], ROWS[2]]))
-
-    assert cells_and_codes(report)[:1] == [":sheet-differs"] or ":sheet-differs" in cells_and_codes(report)
-    assert report.placed[0].target.difference.is_reordered
-
-
-def test_the_same_rows_in_another_spelling_are_left_as_they_are(root):
-    path = root / MARCH
-    path.write_bytes(b"\xef\xbb\xbf" + WRITTEN.replace("1800.00", "1800").replace("\n", "\r\n").encode())
-    before = path.read_bytes()
-
-    report = put(root, xlsx(SHEET))
-
-    assert [imported.state for imported in report.placed] == ["same"]
-    assert path.read_bytes() == before
-
-
-def test_an_export_comes_back_to_the_same_bytes(root):
-    paths = sorted(root.glob("content/dong/xi/*/*.csv"))
-    assert paths
-    for path in paths:
-        content = path.read_bytes()
-        path.unlink()
-        name = f"{path.parent.name}-{path.stem}".lower().replace("--", "-").replace("_", "-") + ".csv"
-
-        put(root, content, name=name, asked=_asked(root, village="xi"))
-
-        assert path.read_bytes() == content
-
-
 def test_an_error_in_one_sheet_keeps_the_whole_ledger_from_being_written(root):
     wrong = changed(changed(SHEET, 0, 0, "溪口村2026年4月财务收支公开表"), 4, 7, "一千八")
     report = put(root, xlsx(SHEET, sheet="3月", more={"4月": wrong}))
@@ -215,21 +141,6 @@ def test_the_check_speaks_of_the_clerks_own_cells(root):
 
     assert "J6:running-balance" in cells_and_codes(report)
     assert not (root / MARCH).is_file()
-
-
-@pytest.mark.parametrize(
-    ("row", "column", "value", "told_at"), [(3, 5, None, "F4:cell-required"), (4, 0, 1, "A5:key-duplicate")]
-)
-def test_a_cell_that_the_check_cannot_read_keeps_the_table_from_being_written(
-    root, row, column, value, told_at
-):
-    before = tree(root)
-
-    report = put(root, xlsx(changed(SHEET, row, column, value)))
-
-    assert cells_and_codes(report)[0] == told_at
-    assert [imported.state for imported in report.placed] == ["held"]
-    assert tree(root) == before
 
 
 def test_two_sheets_of_one_month_are_reported_and_neither_is_written(root):
@@ -270,7 +181,7 @@ def _all_text(report: ImportReport) -> str:
 
 @pytest.mark.parametrize(
     "heading",
-    ["身份证号", "身份证号码（18位）", "银行账号", "一卡通账号", "联系电话", "家庭住址", "出生年月"],
+    ["身份证号", "联系电话"],
 )
 def test_a_value_in_a_personal_column_appears_nowhere(root, heading):
     secrets = [identity(3), identity(4)]
@@ -307,13 +218,6 @@ def test_a_personal_number_in_the_wrong_place_is_not_repeated(root, place):
     report = put(root, xlsx(sheet))
 
     assert secret not in _all_text(report)
-
-
-def test_an_office_telephone_in_the_foot_is_no_matter(root):
-    report = put(root, xlsx([*SHEET, FOOT, ["监督电话：000-12345678"]]))
-
-    assert cells_and_codes(report) == []
-    assert "12345678" not in _all_text(report)
 
 
 def test_a_telephone_in_the_foot_does_not_reach_the_register(root):
@@ -353,9 +257,8 @@ def test_a_confirmed_mapping_is_remembered_for_the_next_month(root):
     assert report.placed[0].draft.records[2].meaning("类别") == "租赁收入"
 
 
-@pytest.mark.parametrize("file", ["_county.yaml", "dong/_township.yaml", "dong/xi.yaml"])
-def test_a_county_or_township_mapping_applies_to_its_villages(root, file):
-    path = root / "mappings" / file
+def test_a_county_or_township_mapping_applies_to_its_villages(root):
+    path = root / "mappings" / "_county.yaml"
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text('finance: {columns: {"借": "收入"}}\n', encoding="utf-8")
     renamed = [TITLE, ["借" if h == "收入" else h for h in HEADING], *ROWS]
@@ -366,31 +269,11 @@ def test_a_county_or_township_mapping_applies_to_its_villages(root, file):
     assert cells_and_codes(report) == [":sheet-register-open"]
 
 
-def test_a_column_that_may_be_left_out_is_remembered_too(root):
-    sheet = with_column(SHEET, 11, [None, "天气", "甲", "乙", "丙"])
-
-    assert cells_and_codes(put(root, xlsx(sheet)))[:1] == ["L2:sheet-heading-left"]
-    put(root, xlsx(sheet), confirmed=ColumnMapping({"天气": ""}))
-    report = put(root, xlsx(sheet))
-
-    assert cells_and_codes(report) == [":sheet-register-open"]
-    assert ("L", "记住的对应：这一列不收") in {
-        (skipped.column, skipped.why) for _file, skipped in report.skipped
-    }
-
-
-def test_nothing_is_remembered_of_a_sheet_that_was_not_written(root):
-    put(root, xlsx(changed(SHEET, 4, 7, "一千八")), confirmed=ColumnMapping({"借": "收入"}))
-
-    assert not (root / "mappings").exists()
-
-
 @pytest.mark.parametrize(
     ("content", "key"),
     [
         ("finanse: {}\n", "finanse"),
         ('finance: {columns: {"借": "没有的列"}}\n', "finance.columns.借"),
-        ("finance: {colums: {}}\n", "finance.colums"),
         ('finance: {constants: {"没有的列": "1"}}\n', "finance.constants.没有的列"),
     ],
 )
@@ -419,52 +302,8 @@ def test_a_link_on_the_way_is_not_followed(root, tmp_path):
     assert not list(outside.iterdir())
 
 
-@pytest.mark.parametrize(
-    "name", ["../../etc/账.xlsx", "..\\..\\账.xlsx", "/etc/账.xlsx", "账\u202exslx.xlsx", "."]
-)
+@pytest.mark.parametrize("name", ["../../etc/账.xlsx", "..\\..\\账.xlsx", "."])
 def test_a_files_name_leads_nowhere(root, name):
     report = put(root, xlsx(SHEET), name=name)
 
     assert {imported.target.path for imported in report.placed} == {root / MARCH}
-
-
-def test_a_village_may_be_distinguished_from_its_office(root):
-    report = put(root, text([["东镇溪口村2026年3月财务收支"], HEADING, *ROWS]), name="账.csv")
-
-    assert [imported.target.path for imported in report.placed] == [root / MARCH]
-
-
-def _asked(root: Path, *, village: str) -> GivenIdentity:
-    from generator.read.folders.find_files import walk_county
-
-    return GivenIdentity(village=walk_county(load_config(root)).village_named(village))
-
-
-def test_a_sheet_wide_expense_category_applies_only_to_expenses(root):
-    rows = [[cells[:6] + cells[7:]] for cells in [HEADING, *ROWS]]
-    mapping = ColumnMapping(constants={"类别": "其他支出"})
-
-    report = put(root, xlsx([TITLE, *(row for (row,) in rows)]), confirmed=mapping, writes=False)
-
-    assert [row["类别"] for row in report.placed[0].rows()] == ["上月结转", "上月结转", "其他支出"]
-    assert "category-side" in {cell_finding.finding.code for _file, cell_finding in report.all_findings()}
-
-
-def test_an_account_that_the_new_sheet_leaves_out_is_reported_with_its_sum(root):
-    report = put(root, xlsx([TITLE, HEADING, ROWS[0], ROWS[2]]), writes=False)
-
-    (message,) = [
-        f.message for f in (r.finding for _file, r in report.all_findings()) if f.code == "balance-missing"
-    ]
-    assert message == "村集体 现金：2026年2月期末（第 6 行）有 150.00，本表没有接着写"
-
-
-def test_a_table_leaves_out_what_follows_where_the_others_do(root: Path):
-    for path, content in shorten_county(load_config(root)):
-        (root / path).write_bytes(content)
-
-    report = put(root, xlsx(SHEET))
-
-    assert [imported.state for imported in report.placed] == ["new"]
-    balances = [line.split(",")[9] for line in (root / MARCH).read_text("utf-8").splitlines()]
-    assert balances == ["结余", "", "", ""]

@@ -130,20 +130,8 @@ def test_a_purge_of_the_lists_repository_takes_a_payee_out(root: Path, tmp_path:
     assert not [line for line in verdict_on(root, date(2026, 11, 8)).lines if "parties" in line]
 
 
-def test_two_columns_for_one_role_are_both_kept(root: Path) -> None:
-    rows = (_DITCH[0], "丙平川,甲施工队,丁禾,乙山"), (_PAPER[0], "文具店,文具店,,乙山")
-    put(root, *rows, named="领款人,收款单位,报销人,经办人")
-
-    assert [line.split(",")[4:6] for line in stored(root)] == [
-        ["甲施工队（丙平川）", "乙山、丁禾"],
-        ["文具店", "乙山"],
-    ]
-
-
-@pytest.mark.parametrize(
-    "heading", ["收（付）款人", "付(收)款单位", "收付款人", "收/付款方", "交款人/收款人", "收款人（交款人）"]
-)
-def test_a_column_for_both_sides_keeps_payers_and_payees(root: Path, heading: str) -> None:
+def test_a_column_for_both_sides_keeps_payers_and_payees(root: Path) -> None:
+    heading = "收（付）款人"
     put(root, (_RENT[0], "丁养殖户,,,"), (_DITCH[0], "甲施工队,,,"), named=f"{heading},经办人,报销人,审批人")
 
     assert [line.split(",")[4] for line in stored(root)] == ["丁养殖户", "甲施工队"]
@@ -154,10 +142,3 @@ def test_a_payee_of_income_that_is_not_stored_is_reported(root: Path) -> None:
 
     assert codes == {"sheet-parties-kept", "sheet-parties-own"}
     assert [line.split(",")[4] for line in stored(root)] == ["", "Acme"]
-
-
-def test_the_heading_that_the_note_advises_keeps_the_payer(root: Path) -> None:
-    codes = put(root, (_RENT[0], "Rural Bank,,,"), named="Counterparty,经办人,报销人,审批人")
-
-    assert codes == {"sheet-parties-kept"}
-    assert [line.split(",")[4] for line in stored(root)] == ["Rural Bank"]

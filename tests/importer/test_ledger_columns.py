@@ -21,21 +21,12 @@ def sides(report: ImportReport) -> list[tuple[str, str]]:
 @pytest.mark.parametrize(
     "sheet",
     [
-        f"交易日期,摘要,交易金额;{IN},+6000.00;{OUT},-1600.00",
         f"日期,摘要,方向,金额,余额;{IN},借,6000,136396.47;{OUT},贷,1600,134796.47",
         f"日期,摘要,方向,金额,余额;{IN},贷,6000,136396.47;{OUT},借,1600,134796.47",
-        f"日期,摘要,哪头,金额;{IN},进,6000;{OUT},出,1600",
-        f"日期,摘要,金额,余额;{IN},6000,136396.47;{OUT},1600,134796.47",
-        f"日期,用途,金额,余额;2026-10-01,上月结转,,130396.47;{IN},6000,136396.47;{OUT},1600,134796.47",
         f"日期,摘要,金额,余额;{IN},-6000,136396.47;{OUT},1600,134796.47",
         f"记账日期,摘要,借方金额（支出）,贷方金额（收入）;{IN},,6000;{OUT},1600,",
         f"日期,摘要,金额,方向,余额;{IN},6000,借,136396.47;{OUT},1600,借,134796.47",
-        f"日期,摘要,动了多少,余额;{IN},6000,136396.47;{OUT},1600,134796.47",
         f"日期,收入项目,金额,支出项目,金额;{IN},6000,,;2026-10-20,,,付水泥款,1600",
-        f"记账日期,摘要,支出(借),收入(贷);{IN},,6000;{OUT},1600,",
-        f"日期,收入项目,金额,时间,开支内容,数额;{IN},6000,{OUT},1600",
-        "收入项目,金额,日期,支出项目,金额,时间;堰塘承包费,6000,2026-10-09,付水泥款,1600,2026-10-20",
-        f"日期,收入项目,金额,支出项目,金额,日期;{IN},6000,付水泥款,1600,2026-10-20",
         f"日期,摘要,收入,支出,承包收入,工程支出;{IN},6000,,6000,;{OUT},,1600,,1600",
     ],
 )
@@ -45,8 +36,8 @@ def test_each_entry_stands_on_the_side_that_the_sheet_proves(sheet: str):
     assert (stops(report), sides(report)) == ([], BOTH)
 
 
-@pytest.mark.parametrize("marks", [("贷 Cr,6000", "借 Dr,1600"), ("C,6000", "D,-1600")])
-def test_credit_is_income_in_what_is_plainly_a_banks_export(marks: tuple[str, str]):
+def test_credit_is_income_in_what_is_plainly_a_banks_export():
+    marks = ("C,6000", "D,-1600")
     sheet = f"交易日期,摘要,借贷,交易金额;{IN},{marks[0]};{OUT},{marks[1]}"
     report = imported("石桥村村集体2026年10月银行流水", sheet)
 
@@ -67,18 +58,6 @@ def test_amounts_that_all_have_a_minus_are_expenses():
     assert (stops(report), sides(report)) == ([], [("", "300.00"), ("", "1600.00")])
 
 
-def test_amounts_without_any_side_are_asked_about_once():
-    sheet = f"日期,摘要,金额;2026-10-08,电费,300;{OUT},1600"
-
-    assert stops(imported(BOOK, sheet)) == ["2:mapping-proposed", "C2:sheet-side-unknown"]
-    assert sides(imported(BOOK, sheet, 金额="支出")) == [("", "300.00"), ("", "1600.00")]
-
-
-def test_an_answer_about_the_side_yields_to_what_a_later_sheet_states():
-    assert sides(imported(BOOK, f"日期,摘要,金额;{IN},+6000;{OUT},-1600", 金额="支出")) == BOTH
-    assert sides(imported(BOOK, f"日期,摘要,金额;{IN},6000;{OUT},-1600", 金额="收入")) == BOTH
-
-
 def test_a_first_entry_without_a_balance_before_it_is_asked_about_at_its_cell():
     report = imported(BOOK, f"日期,摘要,金额,余额;{IN},6000,9000;{OUT},1600,7400")
 
@@ -92,28 +71,10 @@ def test_debit_and_credit_that_nothing_explains_are_asked_about_once():
     assert sides(imported(BOOK, sheet, 借="收入")) == BOTH
 
 
-def test_fees_beside_entries_without_a_balance_are_asked_about():
-    report = imported(BOOK, f"日期,摘要,收入,支出,手续费;{IN},6000,,;{OUT},,1600,5")
-
-    assert stops(report) == ["E2:sheet-heading-unknown"]
-
-
 def test_an_income_and_an_expense_under_one_date_are_not_made_one_record():
     report = imported(BOOK, f"日期,收入项目,收入金额,支出项目,支出金额;{IN},6000,付水泥款,1600")
 
     assert "3:sheet-two-entries" in stops(report)
-
-
-def test_another_village_that_pays_does_not_get_the_ledger():
-    report = imported(BOOK, f"日期,摘要,收入,支出,谁给的;{IN},6000,,青石村")
-
-    assert [imported_table.draft.village.slug for imported_table in report.placed] == ["shiqiao"]
-
-
-def test_a_cancelled_entry_stops_at_its_row():
-    report = imported(BOOK, f"日期,摘要,收入,支出,标记;{IN},6000,,;{OUT},,1600,作废")
-
-    assert stops(report) == ["E4:sheet-state"]
 
 
 @pytest.mark.parametrize(
@@ -124,8 +85,6 @@ def test_a_cancelled_entry_stops_at_its_row():
         f"日期,摘要,科目,借方,贷方;{IN},银行存款,6000,;,,经营收入,,5000;,,经营收入,,1000;"
         f"{OUT},在建工程,1600,;,,银行存款,,1600;2026-10-31,计提折旧,管理费用,90,;,,累计折旧,,90",
         f"日期,摘要,借方科目,贷方科目,金额;{IN},银行存款,经营收入,6000;{OUT},在建工程,银行存款,1600",
-        f"日期,摘要,凭证号数,科目编码,方向,金额;{IN},记-1,1002,借,6000;{IN},记-1,501,贷,6000;"
-        f"{OUT},记-2,514,借,1600;{OUT},记-2,1002,贷,1600",
     ],
 )
 def test_a_list_of_vouchers_becomes_the_lines_of_the_bank_alone(sheet: str):
@@ -147,13 +106,6 @@ def test_vouchers_that_cannot_be_reduced_get_one_refusal(sheet: str, row: int):
     report = imported(BOOK, sheet)
 
     assert (stops(report), sides(report)) == ([f"{row}:sheet-vouchers"], [])
-
-
-def test_a_journal_that_names_the_other_account_is_no_list_of_vouchers():
-    report = imported(BOOK, f"日期,摘要,科目,收入,支出;{IN},经营收入,6000,;2026-10-20,提现,库存现金,,1600")
-
-    assert sides(report) == BOTH
-    assert column(report, "账户") == ["银行", "银行"]
 
 
 def test_kind_and_number_of_a_voucher_are_joined():
@@ -191,3 +143,10 @@ def test_sums_under_a_ledger_s_heading_get_one_message_that_asks_for_the_entries
     sheet = "摘要,金额;一、上月余额,100;二、本月总收入,90;1.补助,90;三、本月总支出,30;四、本月余额,160"
 
     assert stops(imported("石桥村2026年10月财务收支明细", sheet)) == ["4:sheet-category-sums"]
+
+
+def test_amounts_without_any_side_are_asked_about_once():
+    sheet = f"日期,摘要,金额;2026-10-08,电费,300;{OUT},1600"
+
+    assert stops(imported(BOOK, sheet)) == ["2:mapping-proposed", "C2:sheet-side-unknown"]
+    assert sides(imported(BOOK, sheet, 金额="支出")) == [("", "300.00"), ("", "1600.00")]

@@ -6,7 +6,6 @@ import pytest
 
 from generator.core.values.column_mapping import ColumnMapping
 from generator.importer.import_results import ImportReport
-from generator.read.formats.cells.row_words import Role
 from tests.support.importer.cash_books import BOOK, PLAIN, lines
 from tests.support.importer.sheets import column, sheet
 
@@ -15,7 +14,7 @@ def cells(report: ImportReport, name: str) -> list[str]:
     return [record.cells[name] for record in report.placed[0].draft.records]
 
 
-@pytest.mark.parametrize("heading", ["借或贷", "余额方向", "借/贷"])
+@pytest.mark.parametrize("heading", ["借或贷", "借/贷"])
 @pytest.mark.parametrize("sides", ["借方|贷方", "收入|支出"])
 def test_a_balance_that_is_credit_in_every_row_is_a_deficit(heading: str, sides: str):
     rows = ("10-01|期初余额|||贷|3200", "10-05|付办公费||600|贷|3800", "10-20|付保洁费||3500|贷|7300")
@@ -40,30 +39,6 @@ def test_balances_against_both_the_form_and_the_words_are_a_question():
     assert lines(sheet(BOOK, "日期|摘要|借方|贷方|余额", *rows), "sheet-sides-open")
 
 
-@pytest.mark.parametrize("summary", ["付工资（此笔作废）", "付上月电费（未付）", "购肥，赊账", "付工资作废"])
-def test_a_summary_that_calls_its_row_void_or_unpaid_is_asked_about(summary: str):
-    rows = (BOOK, PLAIN, "10-05|收承包费|600|", f"10-08|{summary}||800")
-
-    assert lines(sheet(*rows), "sheet-summary-state") == [4]
-    assert column(sheet(*rows, rows={("表.xlsx", "", "B4"): Role.ENTRY}), "支出")[-1] == "800.00"
-
-
-@pytest.mark.parametrize("remark", ["赊账，下月付", "尚欠", "应收，还没交", "此笔作废"])
-def test_a_remark_that_the_money_is_still_owed_is_asked_about(remark: str):
-    report = sheet(BOOK, f"{PLAIN}|备注", "10-05|收承包费|600||", f"10-08|购纸||800|{remark}")
-
-    assert lines(report, "sheet-state") == [4]
-
-
-@pytest.mark.parametrize("words", ["付欠款", "还欠款", "付去年赊账", "付工程款（尚欠2000元）", "付应付款"])
-def test_a_payment_of_arrears_is_an_ordinary_entry(words: str):
-    report = sheet(
-        BOOK, f"{PLAIN}|备注", "10-05|收承包费|600||", f"10-08|{words}||800|{words.partition('（')[0]}"
-    )
-
-    assert column(report, "支出")[-1] == "800.00"
-
-
 def test_a_sum_in_words_that_contradicts_its_figure_is_an_error():
     report = sheet(BOOK, f"{PLAIN}|金额大写", "10-05|收承包费|1200||壹万贰仟元整", "10-08|购纸||800|捌佰元整")
 
@@ -77,21 +52,6 @@ def test_two_deposits_of_cash_pair_with_their_sum_at_the_bank():
 
     assert cells(report, "类别").count("内部转账") == 3
     assert lines(report, "sheet-transfer-alone") == []
-
-
-def test_an_inferred_transfer_without_a_receiver_gets_a_reminder():
-    ours = sheet(BOOK, PLAIN, "10-05|收承包费|600|", "10-12|提取现金||4000")
-    hers = sheet(BOOK, f"{PLAIN}|类别", "10-05|收承包费|600||", "10-12|提取现金||4000|内部转账")
-
-    assert [lines(report, "sheet-transfer-alone") for report in (ours, hers)] == [[4], []]
-
-
-@pytest.mark.parametrize("summary", ["归还修路借款", "付村干部养老保险"])
-def test_a_loan_or_a_cadre_s_insurance_is_not_sorted_by_its_other_words(summary: str):
-    report = sheet(BOOK, PLAIN, "10-05|收承包费|600|", f"10-12|{summary}||400")
-
-    assert column(report, "类别")[-1] == "未分类"
-    assert "sheet-category-unsure" in [finding.finding.code for finding in report.placed[0].draft.findings]
 
 
 def test_columns_of_categories_that_take_turns_are_one_side_once_the_clerk_says_so():

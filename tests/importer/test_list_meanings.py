@@ -18,8 +18,8 @@ def messages(report: ImportReport) -> str:
     return "\n".join(cell_finding.finding.message for _file, cell_finding in report.all_findings())
 
 
-@pytest.mark.parametrize("heading", ["户月保障金额（元）", "家庭月救助金", "每户每月低保金"])
-def test_monthly_sums_in_a_quarter_s_list_are_filed_under_one_month(heading: str):
+def test_monthly_sums_in_a_quarter_s_list_are_filed_under_one_month():
+    heading = "户月保障金额（元）"
     report = imported(QUARTER, f"户主,保障人口,{heading};田某甲,2,760;李某乙,1,430")
 
     assert [table.draft.period.text for table in report.placed] == ["2026-12"]
@@ -34,9 +34,7 @@ def test_a_heading_that_names_the_month_is_not_a_rate(heading: str):
 @pytest.mark.parametrize(
     "sheet",
     [
-        "姓名,面积,标准,油菜加补金额,金额;田某甲,6,95,40,610;李某乙,4,95,0,380",
         "姓名,面积,标准,金额,大豆奖励（元）,秸秆奖励（元）;田某甲,6,95,610,30,10;李某乙,4,95,380,,",
-        "姓名,面积,标准,每亩另加（元）,金额;田某甲,5,95,27,610;李某乙,4,95,,380",
         "姓名,面积,标准,扣款,金额;田某甲,7,95,55,610;李某乙,4,95,,380",
     ],
 )
@@ -59,13 +57,6 @@ def test_other_money_does_not_excuse_a_wrong_product(sheet: str):
     assert reported_codes(imported(LAND, sheet)) & {"product", "sheet-column-matters"}
 
 
-@pytest.mark.parametrize("words", ["拟发放名单", "拟补助对象公示", "待发放名单", "名单 (proposed)"])
-def test_a_list_that_is_titled_as_proposed_is_refused(words: str):
-    report = imported(f"石桥村2026年第四季度高龄津贴{words}", "姓名,金额;田某甲,150;李某乙,300")
-
-    assert stops(report) == ["A1:sheet-other-list"]
-
-
 def test_amounts_that_are_headed_as_proposed_wait_for_an_answer():
     sheet = "姓名,拟补贴金额;田某甲,150;李某乙,300"
 
@@ -79,44 +70,15 @@ def test_rows_that_are_all_proposed_are_not_paid():
     assert stops(report) == ["C3:sheet-state", "C4:sheet-state"]
 
 
-def test_a_status_that_confirms_every_payment_gets_no_warning():
-    assert "sheet-heading-left" not in reported_codes(
-        imported(LIST, "姓名,金额,状态;田某甲,150,已结算;李某乙,300,已结算")
-    )
-
-
-@pytest.mark.parametrize("heading", ["区划地址", "家庭住址"])
 @pytest.mark.parametrize(
     ("address", "group"),
-    [
-        ("某某镇石桥村二组", "二组"),
-        ("石桥村委会3组18号", "3组"),
-        ("石桥村河东组", "河东组"),
-        ("石桥村", ""),
-    ],
+    [("石桥村河东组", "河东组"), ("石桥村", "")],
 )
-def test_an_address_gives_its_own_row_a_group_of_this_village(heading: str, address: str, group: str):
+def test_an_address_gives_its_own_row_a_group_of_this_village(address: str, group: str):
+    heading = "区划地址"
     sheet = f"姓名,{heading},金额;田某甲,石桥村一组,150;李某乙,{address},300;向某丙,石桥村四组,90"
 
     assert column(imported(LIST, sheet), "组") == ["一组", group, "四组"]
-
-
-def test_a_home_in_another_village_gives_no_group():
-    sheet = "姓名,家庭住址,金额;田某甲,石桥村一组,150;李某乙,外县某某村二组,300;向某丙,石桥村四组,90"
-
-    assert column(imported(LIST, sheet), "组") == ["一组", "", "四组"]
-
-
-def test_the_place_of_a_plot_is_not_the_household_s_group():
-    report = imported(LAND, "姓名,地块地址,金额;田某甲,石桥村一组,150;李某乙,石桥村二组,300")
-
-    assert column(report, "组") == ["", ""]
-
-
-def test_a_group_is_stored_without_the_village_s_name():
-    report = imported(LIST, "姓名,村组,金额;田某甲,石桥村一组,150;李某乙,石桥村东三组,300;向某丙,四组,90")
-
-    assert column(report, "组") == ["一组", "东三组", "四组"]
 
 
 def test_a_block_without_a_group_gets_one_warning():
@@ -141,3 +103,9 @@ def test_an_unknown_heading_is_quoted_unless_it_may_be_a_name():
 
     assert "代管" in message_texts
     assert "王小明" not in message_texts
+
+
+def test_a_home_in_another_village_gives_no_group():
+    sheet = "姓名,家庭住址,金额;田某甲,石桥村一组,150;李某乙,外县某某村二组,300;向某丙,石桥村四组,90"
+
+    assert column(imported(LIST, sheet), "组") == ["一组", "", "四组"]

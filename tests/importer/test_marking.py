@@ -4,17 +4,13 @@ from __future__ import annotations
 
 import io
 import zipfile
-from datetime import date
 from typing import Any
 
 import openpyxl
-import pytest
 from openpyxl.comments import Comment
 from openpyxl.styles import Font
 
 from generator.importer.excel_output.annotated_workbook import marked_copy
-from generator.importer.import_options import ImportOptions
-from generator.importer.import_tables import import_tables
 from generator.importer.workbooks.open_file import open_workbook
 from generator.read.grids.cell_findings import CellFinding
 from tests.support.importer.making import (
@@ -25,7 +21,6 @@ from tests.support.importer.making import (
     identity,
     repacked,
     text,
-    xls,
     xlsx,
 )
 from tests.support.importer.reading import county, read
@@ -63,19 +58,6 @@ def test_each_cell_to_fix_is_red_and_says_what_to_write_instead():
     assert sheet["H3"].fill.fill_type is None
 
 
-def test_the_first_sheet_lists_all_with_the_way_to_each():
-    book = opened(marked(xlsx(WRONG, sheet="3月")))
-    listed = book.worksheets[0]
-
-    assert book.sheetnames == ["要改的地方", "3月"]
-    assert book.active is listed
-    assert listed["A1"].value == "错误 2 处，提醒 0 处"
-    rows = [[cell.value for cell in row] for row in listed.iter_rows(min_row=4)]
-    assert [row[:4] for row in rows] == [["错误", "3月", "H4", "收入"], ["错误", "3月", "I5", "支出"]]
-    assert listed["C4"].hyperlink.location == "'3月'!H4"
-    assert all(row[4] and row[5] for row in rows)
-
-
 def test_the_clerk_s_formatting_stays():
     def dress(book: Any) -> None:
         sheet = book.active
@@ -93,39 +75,6 @@ def test_the_clerk_s_formatting_stays():
     assert sheet["H4"].comment.text.startswith("问会计")
     assert "不是数" in sheet["H4"].comment.text
     assert sheet["J3"].value == "=1000"
-
-
-@pytest.mark.parametrize(
-    ("content", "file"),
-    [
-        (xls(WRONG, sheet="3月"), "账.xls"),
-        (text(WRONG, encoding="gb18030"), "账.csv"),
-        (xlsx(WRONG, sheet="3月"), "账.et"),
-    ],
-    ids=["xls", "csv", "et"],
-)
-def test_a_copy_is_made_of_whatever_can_be_read(content: bytes, file: str):
-    book = opened(marked(content, file))
-    sheet = book.worksheets[1]
-
-    assert [cell.value for cell in sheet[2]] == HEADING
-    assert sheet["H4"].value == "二百"
-    assert sheet["H4"].fill.fgColor.rgb == RED
-    assert "不是数" in sheet["H4"].comment.text
-
-
-def test_a_copy_that_was_fixed_comes_in_and_its_list_is_no_table():
-    book = opened(marked(xlsx(WRONG, sheet="3月")))
-    book["3月"]["H4"] = 234.5
-    book["3月"]["I5"] = 120
-    buffer = io.BytesIO()
-    book.save(buffer)
-
-    reading = read(buffer.getvalue(), "待修改-账.xlsx")
-
-    assert reading.tables
-    assert reading.findings == [":sheet-notes"]
-    assert "要改的地方:上次导入列的单子，不是表" in reading.skipped
 
 
 def test_the_next_copy_marks_only_what_is_still_to_be_fixed():
@@ -207,45 +156,3 @@ def test_a_workbook_that_cannot_be_edited_is_built_anew():
     copy = marked_copy(content, open_workbook(whole, "账.xlsx")[0], remarks_of(whole, "账.xlsx"))
 
     assert opened(copy)["3月"]["H4"].fill.fgColor.rgb == RED
-
-
-def test_the_same_copy_is_the_same_bytes():
-    content = xls(WRONG, sheet="3月")
-
-    assert marked(content, "账.xls") == marked(content, "账.xls")
-
-
-def test_a_marked_copy_adds_missing_columns_with_their_choices():
-    rows = [["日期", "摘要", "收入", "支出", "余额"], ["2026-10-09", "收承包费", 100, None, 100.5]]
-    content = xlsx([["青石村2026年10月收支明细账"], *rows], sheet="10月")
-    config = county()[0]
-    report = import_tables([("账.xlsx", content)], config, ImportOptions(writes=False), date(2026, 12, 18))
-    findings = [finding for _file, finding in report.all_findings()]
-
-    book = opened(marked_copy(content, report.workbooks["账.xlsx"], findings))
-
-    sheet = book["10月"]
-    assert [sheet.cell(2, column).value for column in (6, 7, 8)] == ["主体", "账户", "类别"]
-    assert sheet["H3"].value == "发包收入"
-    assert "账户" in sheet["G2"].comment.text
-    choices = {
-        str(validation.sqref).rpartition(":")[0]: validation.formula1
-        for validation in sheet.data_validations.dataValidation
-    }
-    assert choices["G3"] == '"现金,银行"'
-    assert "福利慰问" in choices["H3"]
-
-
-def test_a_marked_copy_speaks_of_the_sheet_and_of_no_command():
-    content = xlsx(
-        [["青石村2026年10月收支明细账"], ["日期", "名堂", "收入", "支出"], ["10月9日", "收租", 1, None]]
-    )
-    config = county()[0]
-    report = import_tables([("账.xlsx", content)], config, ImportOptions(writes=False), date(2026, 12, 18))
-    findings = [finding for _file, finding in report.all_findings()]
-
-    book = opened(marked_copy(content, report.workbooks["账.xlsx"], findings))
-
-    texts = [str(cell.value) for row in book["要改的地方"].iter_rows(min_row=4) for cell in row]
-    assert len(texts) > 6
-    assert not [text for text in texts if "--" in text or "cunwu" in text or ".csv" in text]

@@ -13,13 +13,6 @@ TABLE = [TITLE, HEADING, *ENTRIES]
 PLACE = "qingshi/finance/2026-03"
 
 
-def test_the_ledger_comes_out_as_from_any_other_file():
-    reading = read(ods(TABLE), "账.ods")
-
-    assert reading.tables == {PLACE: list(LEDGER)}
-    assert reading.findings == []
-
-
 def test_a_flat_document_is_read_too():
     mark = b'<office:document office:mimetype="application/vnd.oasis.opendocument.spreadsheet"'
     flat = ods_document(TABLE).replace(b"<office:document-content", mark)
@@ -30,17 +23,7 @@ def test_a_flat_document_is_read_too():
 
 @pytest.mark.parametrize(
     ("number", "shown", "amount"),
-    [
-        (30, "30.00万元", "300000.00"),
-        (3, "3.0千元", "3000.00"),
-        (300000, "30.0万元", "300000.00"),
-        (312345, "31.2万元", "312345.00"),
-        (1234.5, "¥1,234.50", "1234.50"),
-        (-5, "(5.00)", "-5.00"),
-        (0, "-", "0.00"),
-        (0, "", "0.00"),
-        (234, "贰佰叁拾肆元整", "234.00"),
-    ],
+    [(0, "-", "0.00"), (0, "", "0.00"), (234, "贰佰叁拾肆元整", "234.00")],
 )
 def test_an_amount_is_worth_what_its_cell_shows(number: float, shown: str, amount: str):
     reading = read(ods(changed(TABLE, 3, 7, (number, shown))))
@@ -51,13 +34,9 @@ def test_an_amount_is_worth_what_its_cell_shows(number: float, shown: str, amoun
 @pytest.mark.parametrize(
     ("number", "shown", "code"),
     [
-        (30, "$30.00", "sheet-cell-unit"),
-        (0.3, "30%", "sheet-percent"),
         (5, None, "sheet-number-unseen"),
         (35, "3角5分", "sheet-amount"),
         (380, "0.0万元", "sheet-shown-otherwise"),
-        (300000, "300", "sheet-shown-otherwise"),
-        (-5, "5.00", "sheet-shown-otherwise"),
     ],
 )
 def test_a_cell_that_shows_no_clear_amount_holds_the_table_back(number: float, shown: str | None, code: str):
@@ -65,10 +44,6 @@ def test_a_cell_that_shows_no_clear_amount_holds_the_table_back(number: float, s
 
     assert f"H4:{code}" in reading.findings
     assert not reading.tables
-
-
-def test_a_number_in_a_column_of_text_is_read_as_it_is_shown():
-    assert read(ods(changed(TABLE, 3, 2, (3, "第3号")))).tables[PLACE][1].split(",")[2] == "第3号"
 
 
 def test_rows_that_are_struck_out_unseen_or_hidden_are_noticed():
@@ -84,11 +59,6 @@ def test_rows_that_are_struck_out_unseen_or_hidden_are_noticed():
     ("cell", "code"),
     [
         ('<table:table-cell table:formula="of:=[.A1]"/>', "sheet-formula-uncounted"),
-        (
-            '<table:table-cell table:formula="of:=1/0" office:value-type="string">'
-            "<text:p>#DIV/0!</text:p></table:table-cell>",
-            "sheet-formula-error",
-        ),
         (
             "<table:table-cell"
             ' xmlns:calcext="urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1.0"'

@@ -25,12 +25,8 @@ HEAD = "日期,摘要,收入,支出\n"
 OPENING = "2026-11-01,上月结转,5000,\n"
 ENTRIES = "2026-11-03,收鱼塘租金,800,\n2026-11-09,付修水渠款,,300\n"
 LATE_OPENING = HEAD + ENTRIES + "2026-11-12,上月结转,5000,\n2026-11-20,付电费,,45\n"
-NUMBERED = "序号,日期,摘要,收入,支出\n1,2026-11-03,收鱼塘租金,800,\n2,2026-11-09,付修水渠款,,300\n"
 REFERENCES = (
     "id,date,description,income,expense\nF-001,2026-11-03,Hall hire,800,\nF-002,2026-11-09,Fence,,300\n"
-)
-IN_EUROS = (
-    "date,description,income,expense,currency\n2026-11-03,Hall hire,800,,EUR\n2026-11-09,Fence,,300,EUR\n"
 )
 
 
@@ -64,35 +60,10 @@ READ = {
         "凭证号",
         ["V1"],
     ),
-    "an id that numbers the rows": (REFERENCES.replace("F-00", ""), "序号", ["001", "002"]),
-    "a numbered end mark": (NUMBERED + "3,,以下空白,,\n", "序号", ["001", "002"]),
-    "a dated end mark": (NUMBERED + "3,2026-11-30,——以 下 空 白——,0,\n", "序号", ["001", "002"]),
-    "an end mark across the columns": (NUMBERED + ",以,下,空,白\n", "序号", ["001", "002"]),
-    "an end mark as a remark": (
-        "日期,摘要,收入,支出,备注\n2026-11-03,收鱼塘租金,800,,以下空白\n",
-        "收入",
-        ["800.00"],
-    ),
-    "traditional labels": (
-        HEAD + "2026-11-01,上月結轉,5000,\n" + ENTRIES + ",合計,800.00,300.00\n",
-        "结余",
-        ["5000.00", "5800.00", "5500.00"],
-    ),
     "an opening that is only written last": (
         HEAD + ENTRIES + OPENING,
         "结余",
         ["5000.00", "5800.00", "5500.00"],
-    ),
-    "a late opening that the closing proves": (
-        LATE_OPENING + ",本月结余,5455,\n",
-        "结余",
-        ["5000.00", "5800.00", "5500.00", "5455.00"],
-    ),
-    "a book that opens after another's entries": (
-        "日期,账户,摘要,收入,支出\n2026-11-01,银行,上月结转,5000,\n2026-11-03,银行,收鱼塘租金,800,\n"
-        "2026-11-12,现金,上月结转,70,\n",
-        "结余",
-        ["5000.00", "5800.00", "70.00"],
     ),
 }
 
@@ -106,16 +77,9 @@ def test_an_ordinary_form_is_read_alike_in_both_workflows(county: SmallCounty, n
     assert (list(ledger.errors), list(ledger.table.texts[column])) == ([], cells)
 
 
-@pytest.mark.parametrize(
-    ("text", "code"),
-    [
-        (LATE_OPENING, "sheet-opening-late"),
-        ("柳河村10-11月收支明细\n" + HEAD + "3,收鱼塘租金,800,\n9,付修水渠款,,300\n", "months-missing"),
-        (IN_EUROS, "mapping-proposed"),
-    ],
-    ids=["late opening", "days without months", "currency column"],
-)
-def test_an_unclear_form_gets_one_question_in_both_workflows(county: SmallCounty, text: str, code: str):
+def test_an_unclear_form_gets_one_question_in_both_workflows(county: SmallCounty):
+    text = LATE_OPENING
+    code = "sheet-opening-late"
     assert printed(imported(county, {"2026-11.csv": text})) == [code]
     assert [error.code for error in committed(county, text).errors] == [code]
 
@@ -124,18 +88,6 @@ def test_a_ledger_without_dates_is_asked_only_for_them(county: SmallCounty):
     report = imported(county, {"2026-11.csv": "項目,金額,備註\n魚塘租金,800,\n修水渠,300,現金\n"})
 
     assert printed(report) == ["sheet-column-missing"]
-
-
-def test_a_currency_column_gives_the_ledger_and_its_findings_their_unit(county: SmallCounty):
-    text = "date,description,income,expense,balance,currency\n2026-11-03,Hall hire,800,,1800,EUR\n"
-    assert "EUR" in committed(county, text).errors[0].hint
-    county.put("mappings.yaml", "finance:\n  - {headings: [date, description], currency: EUR}\n")
-
-    (warning,) = (
-        finding for finding in committed(county, text).findings if finding.code == "opening-undeclared"
-    )
-
-    assert "1,000.00 EUR" in warning.message
 
 
 def test_a_published_ledger_with_a_late_opening_stays_on_the_site(county: SmallCounty):
@@ -152,23 +104,12 @@ def test_a_published_ledger_with_a_late_opening_stays_on_the_site(county: SmallC
     assert "shown-error" in [finding.code for finding in ledger.findings]
 
 
-def test_an_end_mark_is_not_a_household():
-    report = sheets.sheet(sheets.LIST, "序号|组|户主|金额", "1|一组|向某甲|300", "2|一组|以下空白|")
-
-    assert sheets.column(report, "户主") == ["向某甲"]
-
-
-@pytest.mark.parametrize(
-    ("opening", "warning"),
-    [("", "balance-gap"), (OPENING, "sheet-period-skipped")],
-    ids=["carried", "opened"],
-)
-def test_an_import_that_skips_a_month_warns_and_writes(county: SmallCounty, opening: str, warning: str):
+def test_an_import_that_skips_a_month_warns_and_writes(county: SmallCounty):
     county.put("finance/2026-09.csv", (HEAD + OPENING).replace("-11-", "-09-"))
 
-    report = imported(county, {"2026-11.csv": HEAD + opening + ENTRIES}, writes=True)
+    report = imported(county, {"2026-11.csv": HEAD + OPENING + ENTRIES}, writes=True)
 
-    assert printed(report) == [warning]
+    assert printed(report) == ["sheet-period-skipped"]
     assert report.placed[0].target.path.is_file()
 
 

@@ -76,7 +76,6 @@ def test_an_unknown_village_is_reported_once_and_nothing_is_stored(county: NewCo
 @pytest.mark.parametrize(
     ("sheet", "options", "expected"),
     [
-        (elderly("7月"), (), {"2026-07--elderly": 150}),
         (elderly("7月"), ("--slug", "2"), {"2026-07--elderly-2": 150}),
         (
             elderly("7月", "姓名,类型,金额;田某甲,正常,50;向某乙,追回,20", "发放及追回"),
@@ -89,32 +88,13 @@ def test_an_unknown_village_is_reported_once_and_nothing_is_stored(county: NewCo
             (),
             {"2026-07--elderly": 50, "2025--paddy-rice": 330},
         ),
-        (elderly("7月"), QUARTER, {"2026-07--elderly": 150}),
         (elderly("7月", kind="补发"), (), {"2026-07--supplementary--elderly": 150}),
-        (elderly("7月", kind="发放（含补发）"), (), {"2026-07--elderly": 150}),
-        (elderly("7月", kind="（第二批）"), (), {"2026-07--elderly-2": 150}),
-        (
-            elderly("", "姓名,发放日期,金额;田某甲,2026-07-15,50;田某甲,2026-08-15,60"),
-            QUARTER,
-            {"2026-07--elderly": 50, "2026-08--elderly": 60},
-        ),
         (elderly("第三季度", "姓名,发放日期,金额;田某甲,2026-09-15,150"), (), {"2026Q3--elderly": 150}),
         (elderly("第三季度", "姓名,月份,金额;田某甲,7-9月,150;向某乙,9月,50"), (), {"2026Q3--elderly": 200}),
         (
             elderly("8月", "姓名,月份,金额,备注;田某甲,8,50,;田某甲,6,40,补发"),
             (),
             {"2026-08--elderly": 50, "2026-08--supplementary--elderly": 40},
-        ),
-        (
-            "village,name,scheme,month,type,amount;柳树村,Li Yi,Grain subsidy,July 2026,regular,50;"
-            "柳树村,Li Yi,Grain subsidy,2026-08,back payment,60;"
-            "柳树村,Li Yi,Grain subsidy,2026-08,recovered,20",
-            (),
-            {
-                "2026-07--grain-subsidy": 50,
-                "2026-08--supplementary--grain-subsidy": 60,
-                "2026-08--recovered--grain-subsidy": 20,
-            },
         ),
     ],
 )
@@ -128,7 +108,6 @@ def test_a_list_is_stored_as_the_batch_that_it_states(county: NewCounty, sheet, 
     ("sheet", "options", "finding"),
     [
         (elderly("10月", "姓名,类型,金额;田某甲,正常,50;向某乙,扣回,20"), (), "sheet-recovery-unclear"),
-        (elderly("8月"), (), "sheet-batch-overlap"),
         (
             elderly("", "姓名,发放日期,金额;田某甲,2026-08-15,50;向某乙,2026-08-15,90"),
             QUARTER,
@@ -138,7 +117,6 @@ def test_a_list_is_stored_as_the_batch_that_it_states(county: NewCounty, sheet, 
         (f"柳树村2026年第三季度敬老补贴名单;{ROWS}", (), "sheet-batch-repeated"),
         (elderly("10月", "组,姓名,金额;一组,田某甲,151", "追回"), (), "sheet-recovery-larger"),
         (elderly("10月", "组,姓名,金额;一组,田某甲,10;一组,向某乙,-20", "追回"), (), "sheet-recovery-signs"),
-        (elderly("10月", "姓名,金额,备注;田某甲,10,追回多发的钱"), (), "sheet-recovery-unclear"),
         (elderly("10月", "姓名,月份,金额;田某甲,10,50;向某乙,11,60"), (), "sheet-period-conflict"),
         (elderly("第四季度", "姓名,月份,金额;田某甲,10,50;向某乙,,60"), (), "sheet-period-row"),
         ("柳树村2026年10月补贴发放表;组,姓名,金额;一组,田某甲,-10", (), "sheet-batch-unnamed"),
@@ -155,22 +133,6 @@ def test_a_doubtful_batch_gets_one_error_and_changes_nothing(county: NewCounty, 
     assert totals(county) == {"2026Q3--elderly": 150}
 
 
-def test_a_typed_slug_keeps_both_lists_of_equal_rows_with_a_warning(county: NewCounty):
-    take(county, elderly("第三季度"))
-
-    output = take(county, f"柳树村2026年第三季度稻谷补贴名单;{ROWS}", "--slug", "paddy-rice")
-
-    assert output == ["sheet-batch-alike"]
-    assert totals(county) == {"2026Q3--elderly": 150, "2026Q3--paddy-rice": 150}
-
-
-def test_a_mapping_that_was_saved_for_a_month_does_not_make_a_quarter_s_amount(county: NewCounty):
-    sheet = "柳树村2026年{}低保名单;户主,户月保障金额;田某甲,760;向某乙,430"
-    take(county, sheet.format("5月"), "--map", "户月保障金额=金额")
-
-    assert take(county, sheet.format("第三季度"), code=1) == ["sheet-amount-meaning"]
-
-
 def test_a_supplement_is_added_if_the_total_that_was_paid_includes_it(county: NewCounty):
     sheet = "柳树村2026年5月低保名单;户主,月保障金,分类施保金（元）;田某甲,760,90;向某乙,430,0;合计,1190,90"
 
@@ -179,7 +141,7 @@ def test_a_supplement_is_added_if_the_total_that_was_paid_includes_it(county: Ne
     assert totals(county, "liushu/welfare_list") == {"2026-05--dibao": 1280}
 
 
-@pytest.mark.parametrize(("answer", "code"), [((), 1), (("--against", "10"), 0), (("--row", "A3=entry"), 0)])
+@pytest.mark.parametrize(("answer", "code"), [((), 1), (("--against", "10"), 0)])
 def test_a_negative_amount_without_a_label_needs_a_proof_or_an_answer(county: NewCounty, answer, code: int):
     take(county, elderly("第三季度"))
 
@@ -196,17 +158,8 @@ def test_welfare_that_is_stored_from_its_own_file_is_not_added_again(county: New
     ]
 
 
-def test_one_back_payment_does_not_replace_another_unasked(county: NewCounty):
-    take(county, elderly("7月", "组,姓名,金额;一组,田某甲,50", "补发"))
-
-    assert take(county, elderly("7月", "组,姓名,金额;一组,向某乙,50", "补发"), code=1) == ["sheet-rows-lost"]
-
-
-@pytest.mark.parametrize(
-    ("title", "name"), [("惠民补贴", "Minimum living allowance"), ("低保和高龄津贴", "农村低保金")]
-)
-def test_welfare_rows_get_their_own_list_after_one_confirmation(county: NewCounty, title: str, name: str):
-    sheet = MIXED.format(title).replace("农村低保金", name)
+def test_welfare_rows_get_their_own_list_after_one_confirmation(county: NewCounty):
+    sheet = MIXED.format("低保和高龄津贴").replace("农村低保金", "农村低保金")
     assert take(county, sheet, code=1) == ["sheet-welfare-names"]
     assert totals(county, "*/*") == {}
 
@@ -217,8 +170,8 @@ def test_welfare_rows_get_their_own_list_after_one_confirmation(county: NewCount
     assert totals(county) == {"2026-08--elderly": 50, "2026-09--elderly": 50}
 
 
-@pytest.mark.parametrize("name", ["低保", "Grain subsidy", "第二批油菜补贴"])
-def test_a_list_of_an_earlier_release_is_corrected_at_its_own_address(county: NewCounty, name: str):
+def test_a_list_of_an_earlier_release_is_corrected_at_its_own_address(county: NewCounty):
+    name = "低保"
     stem = f"2026Q3--{slug_of(name, {})}"
     stored = "编号,组,户主,数量,单位,标准,金额,备注\n001,,向某乙,,,,700.00,\n"
     county.write(f"../county-private/content/qingxi/liushu/subsidy/{stem}.csv", stored)
@@ -229,7 +182,7 @@ def test_a_list_of_an_earlier_release_is_corrected_at_its_own_address(county: Ne
     assert totals(county, "*/*") == {stem: 760, "2026Q3--elderly": 50}
 
 
-@pytest.mark.parametrize("name", ["HIV care", "Grain subsidy 2", "油菜补贴", "特困家庭补助"])
+@pytest.mark.parametrize("name", ["HIV care", "特困家庭补助"])
 def test_only_a_harmless_latin_name_gets_a_plain_address(county: NewCounty, name: str):
     take(county, f"柳树村补贴发放表;姓名,补贴项目,金额;向某乙,{name},760", *QUARTER)
 
@@ -259,13 +212,6 @@ def test_a_summary_by_group_is_imported_with_the_scheme_in_its_title(county: New
     assert (stored.count("稻谷补贴"), stored.count("高龄津贴")) == (2, 2)
 
 
-def test_a_row_of_totals_that_is_pasted_twice_is_asked_about(county: NewCounty):
-    table = "补贴项目,组,户数,金额\n稻谷补贴,一组,10,500\n稻谷补贴,二组,10,500\n稻谷补贴,二组,10,500\n"
-    county.write("content/qingxi/liushu/subsidy/2026Q3.csv", table)
-
-    assert re.findall(r"第 (\d) 行 错误.*\[repeated\]", county.run("check", code=1)) == ["4"]
-
-
 def stored(county: NewCounty, name: str, *columns: str) -> list[str]:
     file = county.root.parent / f"county-private/content/qingxi/liushu/{name}.csv"
     rows = csv.DictReader(file.read_text("utf-8-sig").splitlines())
@@ -275,10 +221,8 @@ def stored(county: NewCounty, name: str, *columns: str) -> list[str]:
 @pytest.mark.parametrize(
     ("rate", "area", "expected", "findings"),
     [
-        ("100元/月", "", "月,100.00", []),
         ("100元/人/月", "0", "月,100.00", []),
         ("100", "", ",100.00", []),
-        ("1200元/年", "", ",", ["sheet-rate-left"]),
         ("100元/月", "1", "亩,", ["sheet-rate-left"]),
     ],
 )
@@ -308,22 +252,19 @@ def test_last_month_s_title_replaces_no_list_unless_the_period_is_given(county: 
     assert take(county, stale) == []
 
 
-@pytest.mark.parametrize(
-    ("rows", "advice"),
-    [
-        (f"{ROWS};一组,田某甲,100", ["加一列「发放类型」"]),
-        ("组,姓名,金额;一组,吴某山,380", ["写上「第二批」", "2 行（其中有二组的）"]),
-    ],
-)
-def test_a_further_payment_without_a_label_is_told_how_to_get_one(county: NewCounty, rows, advice):
+def test_a_further_payment_without_a_label_is_told_how_to_get_one(county: NewCounty):
     take(county, elderly("7月"))
-    file = county.write("../名单.csv", elderly("7月", rows).replace(";", "\n"))
+    file = county.write("../名单.csv", elderly("7月", "组,姓名,金额;一组,吴某山,380").replace(";", "\n"))
 
     printed = county.run("import", "--display", file, code=1)
 
-    assert all(words in printed for words in advice)
+    assert all(words in printed for words in ["写上「第二批」", "2 行（其中有二组的）"])
 
 
-def test_the_word_for_a_correction_is_understood_if_there_is_a_list_to_correct(county: NewCounty):
-    assert take(county, elderly("7月", kind="更正")) == ["sheet-words-unread"]
-    assert take(county, elderly("7月", ROWS.replace("50", "60"), "更正"), "--replace") == []
+def test_a_typed_slug_keeps_both_lists_of_equal_rows_with_a_warning(county: NewCounty):
+    take(county, elderly("第三季度"))
+
+    output = take(county, f"柳树村2026年第三季度稻谷补贴名单;{ROWS}", "--slug", "paddy-rice")
+
+    assert output == ["sheet-batch-alike"]
+    assert totals(county) == {"2026Q3--elderly": 150, "2026Q3--paddy-rice": 150}

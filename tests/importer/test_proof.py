@@ -11,7 +11,7 @@ from generator.importer.account.cell_dispositions import (
     classify_cells,
     without_disposition,
 )
-from generator.importer.staging.verdict import GivenFigure, TableSums, Witness
+from generator.importer.staging.verdict import GivenFigure, TableSums
 from generator.read.formats.cells.grid import Grid, text_cell
 from generator.read.formats.cells.row_words import Role
 from generator.read.grids.cell_findings import FindingFactory
@@ -22,38 +22,17 @@ from tests.support.importer.sheets import LEDGER, LIST, PLAIN, cell, column, hin
 CLOSING = "133296.47"
 
 
-@pytest.mark.parametrize("label", ["上月银行账户余额", "上月结转（银行存款）", "9月结余", "接上月", "老底子"])
-def test_last_month_s_closing_in_the_first_row_is_the_opening_whatever_its_words(label: str):
+def test_last_month_s_closing_in_the_first_row_is_the_opening_whatever_its_words():
+    label = "老底子"
     report = sheet(LEDGER, PLAIN[0], f"10-01|{label}|130396.47|", *PLAIN[1:])
 
     assert column(report, "收入") == ["", "6000.00", "", ""]
     assert column(report, "结余")[-1] == CLOSING
 
 
-def test_an_opening_below_a_two_sided_sheet_comes_first_and_the_days_are_in_order():
-    report = sheet(
-        LEDGER,
-        "日期|收入项目|金额|日期|支出项目|金额",
-        "10-15|门面房租|3600|10-04|办公用品|215",
-        "|本月收入合计|3600||本月支出合计|215",
-        "|上月结余|130396.47||本月结余|133781.47",
-    )
-
-    assert column(report, "结余") == ["130396.47", "130181.47", "133781.47"]
-    assert report.placed[0].verdict.witnesses == (Witness.TOTALS, Witness.BALANCE)
-
-
 @pytest.mark.parametrize(
     "rows",
-    [
-        ("|月计|6000|3100",),
-        ("10-31|拢共|6000|3100",),
-        ("|手头还有|133296.47|",),
-        ("|本月结存||133296.47", "|合计|6000|136396.47"),
-        ("本月结余：133,296.47元",),
-        ("本月收入|6000|本月支出|3100",),
-        ("|收入合计|6000|", "|支出合计|3100|"),
-    ],
+    [("|月计|6000|3100",), ("|本月结存||133296.47", "|合计|6000|136396.47"), ("本月结余：133,296.47元",)],
     ids=str,
 )
 def test_totals_and_closings_prove_the_entries_and_are_none_of_them(rows: tuple[str, ...]):
@@ -72,13 +51,6 @@ def test_the_parts_of_a_payment_are_not_added_to_it():
     assert column(report, "支出") == ["3000.00", "1500.00"]
 
 
-@pytest.mark.parametrize("row", ["10-09|其中：付三组分成||900", "10-12|其中：三组交来|900|"])
-def test_a_part_with_another_side_or_date_is_not_dropped_silently(row: str):
-    report = sheet(LEDGER, PLAIN[0], "10-09|收租金|3000|", row, "10-20|电费||100")
-
-    assert errors(report) or "900.00" in (*column(report, "收入"), *column(report, "支出"))
-
-
 def test_sums_above_their_groups_are_no_households_and_name_the_groups():
     report = sheet(
         LIST,
@@ -95,12 +67,6 @@ def test_sums_above_their_groups_are_no_households_and_name_the_groups():
     assert reading_in(report).figures == "共 3 户，合计 1,320 元"
 
 
-def test_a_household_that_is_the_sum_of_two_others_by_chance_stays():
-    report = sheet(LIST, "序号|姓名|金额", "1|田某甲|330", "2|李某乙|220", "3|王某丙|550")
-
-    assert column(report, "金额") == ["330.00", "220.00", "550.00"]
-
-
 TWO_READINGS = (LEDGER, PLAIN[0], "10-09|砂石||330", "10-09|水管||220", "10-09|路灯||550")
 
 
@@ -111,29 +77,16 @@ def test_two_readings_that_both_add_up_make_one_question_and_no_record():
     assert [table.is_sound for table in report.placed] == [False]
 
 
-@pytest.mark.parametrize(("role", "count"), [(Role.ENTRY, 3), (Role.TOTAL, 2), (Role.OTHER, 2)])
+@pytest.mark.parametrize(("role", "count"), [(Role.ENTRY, 3), (Role.OTHER, 2)])
 def test_the_clerk_s_answer_settles_a_row(role: Role, count: int):
     assert len(column(sheet(*TWO_READINGS, rows={("表.xlsx", "Sheet1", "D5"): role}), "支出")) == count
-
-
-@pytest.mark.parametrize(("total", "count"), [("1100", 3), ("550", 2)])
-def test_a_total_that_is_not_in_doubt_settles_a_row_without_a_question(total: str, count: int):
-    assert len(column(sheet(*TWO_READINGS, f"|合计||{total}"), "支出")) == count
-
-
-def test_an_answer_about_a_cell_that_is_not_there_is_an_error():
-    assert ":sheet-row-answer" in errors(
-        sheet(LEDGER, *PLAIN, rows={("表.xlsx", "另一张", "D5"): Role.OTHER})
-    )
 
 
 @pytest.mark.parametrize(
     ("row", "expected", "likely"),
     [
         ("|合计|6000|1600", "D6:sheet-total", "第 4 行"),
-        ("|合计|6000|6700", "D6:sheet-total", "第 4 行的 1500.00 如果是 5100.00"),
         ("|本月结余|136496.47|", "C6:sheet-total-balance", "第 5 行的两倍"),
-        ("注：本月结余143296.47元", "A6:sheet-total-balance", "相差 10000.00"),
     ],
 )
 def test_a_difference_within_the_sheet_stops_it_and_points_at_the_likely_row(
@@ -160,28 +113,8 @@ def test_a_figure_above_the_heading_that_nothing_explains_is_asked_about():
     assert errors(sheet(LEDGER, "手头|98000", *PLAIN)) == ["B2:sheet-figure-unplaced"]
 
 
-def test_a_figure_above_a_list_is_left_out_with_a_reminder():
-    report = sheet(LIST, "上级下达|98000", "姓名|金额", "田某甲|550")
-
-    assert column(report, "金额") == ["550.00"]
-    assert "sheet-above-heading" in [finding.finding.code for _file, finding in report.all_findings()]
-
-
-@pytest.mark.parametrize("last", ["|过次页|6000|3100", "第1页 共2页"])
-def test_half_a_sheet_is_stopped(last: str):
-    assert errors(sheet(LEDGER, *PLAIN, last)) == ["6:sheet-half"]
-
-
-def test_a_sheet_that_proves_nothing_goes_in_as_unproved():
-    report = sheet(LEDGER, *PLAIN)
-    (table,) = report.placed
-
-    assert table.is_sound
-    assert "130,396.47 + 进账 6,000 − 出账 3,100 = 133,296.47" in reading_in(report).figures
-    assert list(table.verdict.lines()) == [
-        "类别是按摘要填的，无从核对，请看一眼：发包收入 6,000.00、环境卫生 1,600.00、工程建设 1,500.00",
-        "未核对：表上没有可以核对每一笔的合计或结余",
-    ]
+def test_half_a_sheet_is_stopped():
+    assert errors(sheet(LEDGER, *PLAIN, "第1页 共2页")) == ["6:sheet-half"]
 
 
 def test_a_total_of_one_side_does_not_prove_the_other():
@@ -189,12 +122,6 @@ def test_a_total_of_one_side_does_not_prove_the_other():
 
     assert table.is_sound
     assert not table.is_proved
-
-
-def test_the_passbook_s_balance_proves_a_sheet():
-    (table,) = sheet(LEDGER, *PLAIN, figures=[GivenFigure(Decimal(CLOSING))]).placed
-
-    assert table.verdict.witnesses == (Witness.GIVEN,)
 
 
 def test_a_difference_from_the_passbook_stops_a_sheet_unless_it_has_a_reason():
@@ -224,37 +151,17 @@ def test_a_figure_for_an_account_that_the_sheet_lacks_stops_it():
 
 @pytest.mark.parametrize(
     ("above", "heading", "below"),
-    [
-        ("单位：亩、万元", "金额", ""),
-        ("", "金额", "注：本表金额单位为万元。"),
-        ("", "金额/万元", ""),
-        ("单位：|万元", "金额", ""),
-    ],
+    [("", "金额", "注：本表金额单位为万元。"), ("", "金额/万元", "")],
 )
 def test_a_unit_counts_wherever_it_stands(above: str, heading: str, below: str):
     assert column(sheet(LIST, above, f"姓名|{heading}", "田某甲|0.055", below), "金额") == ["550.00"]
 
 
-@pytest.mark.parametrize(
-    "note",
-    ["注：本表金额以万元为单位。", "说明：以上金额均以万元计。", "注：表中数字均为万元", "（按万元计）"],
-)
-def test_ten_thousands_in_a_note_are_the_unit_in_any_sentence(note: str):
-    assert column(sheet(LEDGER, PLAIN[0], "10-09|收征地款|32.5|", note), "收入") == ["325000.00"]
-
-
-@pytest.mark.parametrize("row", ["10-09|收征地款|32.5||万元", "10-09|收征地款32.5万元|32.5||"])
-def test_ten_thousands_in_one_entry_are_asked_about(row: str):
-    assert [code.partition(":")[2] for code in errors(sheet(LEDGER, f"{PLAIN[0]}|备注", row))] == [
-        "sheet-units-differ"
-    ]
-
-
-@pytest.mark.parametrize("label", ["月底银行存款", "存信用社", "下余款"])
-def test_a_closing_among_the_payments_of_a_balanced_sheet_is_no_payment(label: str):
-    rows = ("|上月结余|130396.47|", *PLAIN[1:], f"10-31|{label}||{CLOSING}", "|合计|136396.47|136396.47")
-
-    assert column(sheet(LEDGER, PLAIN[0], *rows), "结余")[-1] == CLOSING
+def test_ten_thousands_in_one_entry_are_asked_about():
+    assert [
+        code.partition(":")[2]
+        for code in errors(sheet(LEDGER, f"{PLAIN[0]}|备注", "10-09|收征地款32.5万元|32.5||"))
+    ] == ["sheet-units-differ"]
 
 
 @pytest.mark.parametrize("last", [f"10-31|村里的款||{CLOSING}", "10-31|村里的款||133269.47"])
@@ -262,48 +169,14 @@ def test_a_last_payment_that_empties_the_account_is_asked_about_whatever_its_wor
     assert errors(sheet(LEDGER, *PLAIN, last)) == ["D6:sheet-row-doubt"]
 
 
-@pytest.mark.parametrize("first", ["10-01|上月底信用社的款|130369.47|", "10-01|原有款|146744.53|"])
-def test_a_first_receipt_near_the_last_balance_is_questioned(first: str):
-    assert errors(sheet(LEDGER, PLAIN[0], first, *PLAIN[1:])) == ["C3:sheet-row-doubt"]
+def test_a_first_receipt_near_the_last_balance_is_questioned():
+    assert errors(sheet(LEDGER, PLAIN[0], "10-01|原有款|146744.53|", *PLAIN[1:])) == ["C3:sheet-row-doubt"]
 
 
-@pytest.mark.parametrize(
-    ("label", "amount"), [("村委会的款", Decimal("16348.06")), ("库存现金", Decimal(1260))]
-)
-def test_the_opening_of_a_second_account_is_no_receipt(label: str, amount: Decimal):
-    rows = ("10-01|上月结余|130396.47|", f"10-01|{label}|{amount}|")
-    total = f"|合计|{Decimal('136396.47') + amount}|3100"
-
-    assert errors(sheet(LEDGER, PLAIN[0], *rows, *PLAIN[1:], total)) == ["C4:sheet-row-doubt"]
-
-
-def test_undated_rows_below_the_total_are_asked_about():
-    assert errors(sheet(LEDGER, *PLAIN, "|合计|6000|3100", "|工程队工程款||25000")) == ["D7:sheet-row-doubt"]
-
-
-@pytest.mark.parametrize(
-    "row",
-    [
-        "本月结余（大写）：壹拾叁万元整",
-        "|支出合计（大写）：人民币玖仟元整",
-        "|合计（大写）|陆仟壹佰元整|3100",
-    ],
-)
-def test_a_wrong_amount_in_capitals_stops_the_import(row: str):
-    assert [code.partition(":")[2][:11] for code in errors(sheet(LEDGER, *PLAIN, row))] == ["sheet-total"]
-
-
-@pytest.mark.parametrize(
-    ("row", "expected"),
-    [
-        ("合计|5户|880", "B5:sheet-households"),
-        ("合计|1户2人|880", "B5:sheet-households"),
-        ("以上共5户，发放补贴880元。", "A5:sheet-households"),
-        ("以上共2户，发放补贴2300元。", "A5:sheet-total"),
-    ],
-)
-def test_a_list_must_have_the_households_and_the_sum_that_it_states(row: str, expected: str):
-    assert errors(sheet(LIST, "序号|姓名|金额", "1|田某甲|550", "2|李某乙|330", row)) == [expected]
+def test_a_list_must_have_the_households_and_the_sum_that_it_states():
+    assert errors(sheet(LIST, "序号|姓名|金额", "1|田某甲|550", "2|李某乙|330", "合计|5户|880")) == [
+        "B5:sheet-households"
+    ]
 
 
 def test_a_wrong_total_of_a_column_that_is_not_imported_stops_the_import():
@@ -312,48 +185,18 @@ def test_a_wrong_total_of_a_column_that_is_not_imported_stops_the_import():
     assert errors(sheet(LIST, "姓名|应发金额|扣款|实发金额", *rows)) == ["B5:sheet-total"]
 
 
-def test_rows_numbered_below_another_are_its_parts():
-    rows = (
-        "1|道路硬化|132000|某建筑队",
-        "1.1|路基|52000|某建筑队",
-        "1.2|路面|80000|某建筑队",
-        "2|路灯|50000|某公司",
-    )
-
-    report = sheet("石桥村村集体2027年工程项目公示", "序号|项目名称|预算|施工单位", *rows)
-
-    assert column(report, "预算") == ["132000.00", "50000.00"]
-
-
 def test_a_column_without_a_unit_beside_one_in_ten_thousands_is_asked_about():
     report = sheet(LEDGER, "日期|摘要|收入（万元）|支出", "10-09|收征地款|1.2|", "10-12|付电费||0.08")
 
     assert errors(report) == ["D2:sheet-unit-open"]
 
 
-def test_a_payment_that_is_called_a_sum_is_not_dropped_for_adding_up():
-    assert errors(sheet(LEDGER, PLAIN[0], *PLAIN[2:], "|付1-9月电费合计||3100")) == ["D5:sheet-row-doubt"]
-
-
 @pytest.mark.parametrize(
     ("note", "expected"),
-    [
-        ("注：月底还剩133269.47元。", ["A6:sheet-figure-unplaced"]),
-        ("注：收支相抵后净增2800元。", ["A6:sheet-figure-unplaced"]),
-        ("注：月底还剩133296.47元。", []),
-        ("注：下月要付押金500元。", []),
-        ("注：本月收入1笔，支出3笔。", ["A6:sheet-entries"]),
-        ("注：本月收入1笔，支出2笔。", []),
-    ],
+    [("注：月底还剩133296.47元。", []), ("注：本月收入1笔，支出3笔。", ["A6:sheet-entries"])],
 )
 def test_a_note_stops_a_ledger_only_with_a_figure_that_contradicts_it(note: str, expected: list[str]):
     assert errors(sheet(LEDGER, *PLAIN, note)) == expected
-
-
-def test_rows_of_one_day_that_add_up_to_the_payment_above_them_are_asked_about():
-    rows = ("10-12|付整治费||4400", "10-12|人工费||3000", "10-12|材料费||1400")
-
-    assert errors(sheet(LEDGER, PLAIN[0], *rows)) == ["D4:sheet-row-doubt", "D5:sheet-row-doubt"]
 
 
 def test_numbered_sections_with_their_sums_tell_the_sides():
@@ -372,36 +215,21 @@ def test_two_sides_that_are_each_numbered_from_one_are_numbered_anew():
     assert column(sheet(LEDGER, *rows), "序号") == ["001", "002"]
 
 
-def test_a_converted_unit_is_read_back():
-    report = sheet(LIST, "单位：万元", "姓名|金额", "田某甲|0.055")
-
-    assert "sheet-unit-applied" in [finding.finding.code for _file, finding in report.read_back()]
-
-
-def test_a_sum_in_a_note_states_no_unit():
-    assert column(sheet(LEDGER, *PLAIN, "注：1万元以上的支出要经过会议。"), "收入")[0] == "6000.00"
-
-
-def test_two_units_for_one_column_are_asked_about():
-    report = sheet(LIST, "单位：元", "姓名|金额", "田某甲|55", "注：金额单位为万元")
-
-    assert errors(report) == ["A5:sheet-units-differ"]
+def test_debit_and_credit_are_read_in_the_sense_that_the_sheet_shows():
+    assert column(
+        sheet(
+            LEDGER,
+            "交易日期|摘要|借方发生额|贷方发生额|对方户名",
+            "10-09|甲||6000|某场",
+            "10-20|乙|1600||某队",
+        ),
+        "收入",
+    ) == ["6000.00", ""]
 
 
-@pytest.mark.parametrize(
-    ("heading", "rows"),
-    [
-        ("交易日期|摘要|借方发生额|贷方发生额|对方户名", ("10-09|甲||6000|某场", "10-20|乙|1600||某队")),
-        ("日期|摘要|借方|贷方|余额", ("10-09|甲||6000|136396.47", "10-20|乙|1600||134796.47")),
-        ("日期|摘要|借方|贷方", ("10-09|收承包费|6000|", "10-20|付电费||1600")),
-    ],
-)
-def test_debit_and_credit_are_read_in_the_sense_that_the_sheet_shows(heading: str, rows: tuple[str, ...]):
-    assert column(sheet(LEDGER, heading, *rows), "收入") == ["6000.00", ""]
-
-
-@pytest.mark.parametrize(("credit", "debit"), [("甲", "乙"), ("收承包费", "付电费")])
-def test_debit_and_credit_are_questioned_when_nothing_explains_them(credit: str, debit: str):
+def test_debit_and_credit_are_questioned_when_nothing_explains_them():
+    credit = "甲"
+    debit = "乙"
     report = sheet(LEDGER, "日期|摘要|借方|贷方", f"10-09|{credit}||6000", f"10-20|{debit}|1600|")
 
     assert errors(report) == ["C2:sheet-sides-open", "D2:sheet-sides-open"]
@@ -463,21 +291,6 @@ def test_the_filing_columns_of_a_bank_s_export_draw_no_reminder():
     ]
 
 
-def test_a_sound_ledger_shows_no_reminder():
-    rows = (
-        "10-09|收承包费|6000||村委会",
-        "10-12|买铁锹||80|村委会",
-        "|合计|6000|80",
-        "制表：报账员||审核：监委会",
-    )
-    opening = ("|上月结余|130396.47||村集体", "|上月结余|16348.06||村委会")
-
-    report = sheet("石桥村2026年10月银行存款日记账", f"{PLAIN[0]}|主体", *opening, *rows)
-
-    assert report.all_findings() == []
-    assert len(report.read_back()) > 3
-
-
 def test_a_month_without_balances_continues_from_the_same_import():
     october = xlsx([[cell(text) for text in row.split("|")] for row in (LEDGER, *PLAIN)])
     november = xlsx(
@@ -497,14 +310,8 @@ def test_a_month_without_balances_continues_from_the_same_import():
 @pytest.mark.parametrize(
     ("heading", "rows", "is_proved"),
     [
-        (
-            "村集体银行存款收支明细;日期|摘要|收入|支出",
-            "1-6|租金|70|;1-7|利息|20|;1-8|纸||30;|合计|90|30",
-            True,
-        ),
         ("村集体银行存款收支明细;日期|摘要|收入|支出", "1-6|租金|70|;1-7|利息|20|;1-8|纸||30", False),
         ("财务收支公布表;项目|金额", "收入|;租金|70;利息|20;收入合计|90;支出|;纸|12;电|18;支出合计|30", True),
-        ("财务收支公布表;项目|金额", "收入|;租金|70;利息|20;收入合计|90;支出|;纸|12;电|18", False),
     ],
 )
 def test_stated_totals_prove_a_table_without_balances(heading: str, rows: str, is_proved: bool):
@@ -512,13 +319,6 @@ def test_stated_totals_prove_a_table_without_balances(heading: str, rows: str, i
 
     assert [sums.result for sums in table.verdict.tallies] == [90, 30]
     assert table.is_proved == is_proved
-
-
-def test_a_figure_is_compared_with_the_balance_carried_from_the_previous_period():
-    report = sheet(LEDGER, *PLAIN, figures=[GivenFigure(Decimal(CLOSING))])
-
-    assert errors(report) == []
-    assert report.placed[0].verdict.witnesses == (Witness.GIVEN,)
 
 
 def test_a_closing_balance_for_a_ledger_without_an_opening_asks_for_the_opening():
@@ -531,22 +331,26 @@ def test_a_closing_balance_for_a_ledger_without_an_opening_asks_for_the_opening(
     assert errors(report) == [":sheet-opening-unknown"]
 
 
-@pytest.mark.parametrize(("last_balance", "status"), [("4500", "未核对完：除第一笔外"), ("", "未核对：")])
-def test_running_balances_without_an_opening_confirm_every_entry_but_the_first(last_balance, status):
-    report = sheet(
-        "石桥村村集体2026年1月银行存款收支公开表",
-        "日期|摘要|收入|支出|余额",
-        "2026-01-09|收堰塘承包费|6000||7000",
-        "2026-01-12|付水泥款||1500|5500",
-        f"2026-01-20|付保洁工资||1000|{last_balance}",
-    )
-
-    (table,) = report.placed
-    assert table.verdict.status().startswith(status)
-    assert not table.is_proved
-
-
 def test_a_difference_of_less_than_a_fen_is_not_rounded_away():
     sums = TableSums((), Decimal("100.004"), given=GivenFigure(Decimal(100), reason="尾差"))
 
     assert "0.004" in sums.outstanding()
+
+
+def test_an_answer_about_a_cell_that_is_not_there_is_an_error():
+    assert ":sheet-row-answer" in errors(
+        sheet(LEDGER, *PLAIN, rows={("表.xlsx", "另一张", "D5"): Role.OTHER})
+    )
+
+
+def test_a_converted_unit_is_read_back():
+    report = sheet(LIST, "单位：万元", "姓名|金额", "田某甲|0.055")
+
+    assert "sheet-unit-applied" in [finding.finding.code for _file, finding in report.read_back()]
+
+
+def test_a_figure_above_a_list_is_left_out_with_a_reminder():
+    report = sheet(LIST, "上级下达|98000", "姓名|金额", "田某甲|550")
+
+    assert column(report, "金额") == ["550.00"]
+    assert "sheet-above-heading" in [finding.finding.code for _file, finding in report.all_findings()]

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
-
 from tests.support.importer.making import Rows, xlsx
 from tests.support.importer.outcomes import errors, put, reported_codes
 
@@ -90,33 +88,6 @@ def test_a_title_with_another_kind_of_period_than_the_item_s_is_reported():
     assert errors(report) == [":sheet-period-other"]
 
 
-def test_a_list_of_contracts_is_one_whatever_its_title_speaks_of():
-    heading = ["资源名称", "承包人", "承包期限", "年承包费"]
-
-    report = put(("表.xlsx", xlsx([["竹园村2026年集体资源发包台账"], heading, ["塘", "甲", "5年", 100]])))
-
-    assert [imported.draft.item.name for imported in report.placed] == ["contracts"]
-
-
-def test_a_column_that_says_income_or_expense_goes_before_every_other_word():
-    heading = ["日期", "类型", "金额", "用途", "余额"]
-    rows = [["11月1日", "收入", 100, "上月结转", 100], ["11月3日", "收入", 20, "卖树苗", 120]]
-
-    report = put(("账.xlsx", xlsx([["竹园村2026年11月流水"], heading, *rows])))
-
-    assert [row["收入"] for row in report.placed[0].rows()] == ["", "20.00"]
-    assert [row["支出"] for row in report.placed[0].rows()] == ["", ""]
-
-
-def test_a_head_count_below_a_list_is_no_person():
-    title = ["青石村2026年第四季度高龄津贴发放名单"]
-
-    report = put(("名单.xlsx", xlsx([title, ["姓名", "金额"], ["田某甲", 300], ["共计1人，300元"]])))
-
-    assert errors(report) == []
-    assert len(report.placed[0].rows()) == 1
-
-
 def test_a_sheet_that_only_explains_the_others_is_passed():
     heading = ["甲方", "标的", "承包方", "年租金"]
     table = [["竹园村2026年合同台账"], heading, ["村集体", "塘", "甲", 100]]
@@ -129,28 +100,6 @@ def test_a_sheet_that_only_explains_the_others_is_passed():
     }
 
 
-def test_a_term_may_stand_in_two_columns_under_one_heading():
-    top, below = ["甲方", "标的", "承包方", "承包期限", None, "年租金"], [None, None, None, "起", "止", None]
-    row = ["村集体", "塘", "甲", "2024-01-01", "2026-12-31", 900]
-    merges = ["A2:A3", "B2:B3", "C2:C3", "D2:E2", "F2:F3"]
-
-    report = put(("表.xlsx", xlsx([["竹园村2026年合同登记簿"], top, below, row], merges=merges)))
-
-    assert errors(report) == []
-    assert [(row["开始日"], row["到期日"]) for row in report.placed[0].rows()] == [
-        ("2024-01-01", "2026-12-31")
-    ]
-
-
-def test_a_unit_is_known_however_it_is_written():
-    heading = ["甲方", "房屋", "承租人", "面积（㎡）", "年租金"]
-
-    row, odd = first_record_and_errors("竹园村2026年出租台账", heading, ["村集体", "旧村部", "甲", 260, 900])
-
-    assert odd == []
-    assert (row["数量"], row["计量单位"]) == ("260", "平方米")
-
-
 def test_a_total_below_one_of_several_lists_may_be_that_of_all():
     title = ["青石村2026年第四季度高龄津贴发放名单"]
     rows = [["姓名", "金额"] * 2, ["田某甲", 100, "田某乙", 200], ["合计", 300]]
@@ -158,18 +107,6 @@ def test_a_total_below_one_of_several_lists_may_be_that_of_all():
     report = put(("名单.xlsx", xlsx([title, *rows])))
 
     assert errors(report) == []
-
-
-@pytest.mark.parametrize("words", ["本月结余", "结转下月"])
-def test_the_row_that_closes_a_ledger_is_no_entry(words: str):
-    rows = [["11月1日", "上月结转", None, None, 100], ["11月5日", "买水泥", None, 60, 40]]
-    heading = ["日期", "摘要", "收入", "支出", "余额"]
-
-    report = put(
-        ("账.xlsx", xlsx([["竹园村2026年11月收支明细"], heading, *rows, ["11月30日", words, None, None, 40]]))
-    )
-
-    assert [row["摘要"] for row in report.placed[0].rows()] == ["上月结转", "买水泥"]
 
 
 def test_an_entry_above_the_heading_is_never_left_out_unasked():

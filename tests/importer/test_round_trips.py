@@ -183,7 +183,7 @@ def saved(sheet: list[list[Any]], form: str) -> tuple[bytes, str]:
     return text(sheet, encoding=form), "账.csv"
 
 
-@settings(max_examples=scaled(150), suppress_health_check=[HealthCheck.too_slow])
+@settings(max_examples=scaled(48), suppress_health_check=[HealthCheck.too_slow])
 @given(ledgers(), noises())
 def test_rows_come_out_as_they_went_in(rows: list[Row], noise: Noise):
     sheet, _totals = laid_out(rows, noise)

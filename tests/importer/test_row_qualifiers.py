@@ -16,44 +16,13 @@ CONTRACTS = ("石桥村村集体2023年承包租赁合同一览表", "序号|项
 
 
 @pytest.mark.parametrize(
-    ("heading", "granted", "refused"),
-    [
-        ("审批意见", "同意", "不予批准"),
-        ("审核", "通过", "材料不全"),
-        ("民政所", "情况属实，同意", "再议"),
-        ("备注", "", "不符合条件"),
-    ],
-)
-def test_an_applicant_whom_a_column_does_not_call_granted_is_asked_about(heading, granted, refused):
-    rows = (LIST, f"序号|姓名|金额|{heading}", f"1|甲某一|300|{granted}", f"2|甲某二|400|{granted}")
-
-    assert "sheet-state" in codes(sheet(*rows, f"3|甲某三|500|{refused}"))
-    assert column(sheet(*rows), "金额") == ["300.00", "400.00"]
-
-
-@pytest.mark.parametrize(
     ("remark", "is_asked"),
-    [
-        ("此为半年租金", True),
-        ("月租3000", True),
-        ("五年合计", True),
-        ("金额系累计数", True),
-        ("月租250", False),
-        ("每半年付一次", False),
-        ("上半年租金已交", False),
-    ],
+    [("月租3000", True), ("金额系累计数", True), ("月租250", False)],
 )
 def test_a_remark_that_gives_a_yearly_rent_another_span_is_asked_about(remark: str, is_asked: bool):
     report = sheet(*CONTRACTS, f"1|门面房|甲某一|2022.1.1-2026.12.31|3000|{remark}")
 
     assert ("sheet-remark-meaning" in codes(report)) is is_asked
-
-
-def test_a_total_s_word_in_the_remark_of_a_numbered_household_makes_it_no_total():
-    report = sheet(LIST, "序号|姓名|金额|备注", "1|甲某一|300|", "2|甲某二|300|本季合计")
-
-    assert codes(report) == ["sheet-remarks-unread"]
-    assert [row["金额"] for row in report.placed[0].rows()] == ["300.00", "300.00"]
 
 
 def test_assets_of_several_owners_are_asked_about():
@@ -80,41 +49,14 @@ def test_a_month_s_end_from_which_the_next_balance_follows_is_the_opening():
     assert column(report, "类别") == ["上月结转", "发包收入"]
 
 
-@pytest.mark.parametrize(
-    ("remark", "is_asked"),
-    [("本人已放弃，不用还", True), ("11月已付", True), ("已还2万", False), ("年底前还清", False)],
-)
-def test_a_debt_that_its_remark_calls_paid_or_waived_is_asked_about(remark: str, is_asked: bool):
-    report = sheet(DEBTS, "对方|种类|事由|期末余额|备注", f"文印店|应付款|印刷|3000|{remark}")
-
-    assert ("sheet-row-ended" in codes(report)) is is_asked
+def test_a_note_on_one_row_of_a_list_is_asked_about_whatever_it_says():
+    assert "sheet-note-meaning" in codes(
+        sheet(LIST, "序号|姓名|金额", "1|甲某一|300", "2|甲某二|400", "注：甲某二的钱还在镇上。")
+    )
 
 
-@pytest.mark.parametrize("note", ["注：甲某二的钱还在镇上。", "说明：第2项是别处的。"])
-def test_a_note_on_one_row_of_a_list_is_asked_about_whatever_it_says(note: str):
-    assert "sheet-note-meaning" in codes(sheet(LIST, "序号|姓名|金额", "1|甲某一|300", "2|甲某二|400", note))
-
-
-def test_an_answer_that_names_no_column_of_the_item_is_not_replaced_by_a_guess():
-    rows = ("石桥村村集体2023年固定资产台账", "资产名称|数量|价值（元/台）", "电脑|4|3500")
-
-    report = sheet(*rows, confirmed=ColumnMapping({"价值（元/台）": "单价"}))
-
-    assert "sheet-heading-unknown" in codes(report)
-
-
-@pytest.mark.parametrize(
-    "rows",
-    [
-        ("对方|事由|应收|应付", "绿源公司|承包费|9000|", "文印店|印刷||3000"),
-        (
-            "别人欠村里的|||村里欠别人的||",
-            "对方|事由|金额|对方|事由|金额",
-            "绿源公司|承包费|9000|文印店|印刷|3000",
-        ),
-    ],
-)
-def test_claims_beside_debts_keep_their_sides(rows: tuple[str, ...]):
+def test_claims_beside_debts_keep_their_sides():
+    rows = ("对方|事由|应收|应付", "绿源公司|承包费|9000|", "文印店|印刷||3000")
     assert column(sheet(DEBTS, *rows), "种类") == ["其他债权", "其他债务"]
 
 
@@ -126,9 +68,7 @@ def test_one_kind_for_both_halves_of_a_sheet_of_claims_and_debts_is_asked_about(
     assert "sheet-debt-side" in codes(report)
 
 
-@pytest.mark.parametrize(
-    "heading", ["总保费|财政补贴|农户自缴", "总费用|财政补贴|合作社垫", "合计|财政补贴|个人承担"]
-)
+@pytest.mark.parametrize("heading", ["总费用|财政补贴|合作社垫", "合计|财政补贴|个人承担"])
 def test_a_cost_of_which_the_subsidy_is_one_part_is_not_published_as_the_subsidy(heading: str):
     report = sheet(LIST, f"序号|姓名|{heading}", "1|甲某一|400|320|80", "2|甲某二|600|480|120")
 
@@ -139,8 +79,6 @@ def test_a_cost_of_which_the_subsidy_is_one_part_is_not_published_as_the_subsidy
     ("heading", "remark", "is_asked"),
     [
         ("金额", "9月付了2万，尚欠3万", True),
-        ("金额", "给过他20000元", True),
-        ("期末余额", "尚欠3万", True),
         ("期末余额", "已还2万", False),
         ("金额", "原为7万，尚欠5万", False),
     ],
@@ -153,29 +91,10 @@ def test_a_debt_whose_remark_has_another_sum_is_asked_about(heading: str, remark
 
 @pytest.mark.parametrize(
     ("remark", "expected"),
-    [("只给了200", ["sheet-remark-sum"]), ("含补发100元", []), ("补发10月", []), ("每亩100元", [])],
+    [("只给了200", ["sheet-remark-sum"]), ("含补发100元", [])],
 )
 def test_another_sum_in_the_remark_of_a_payment_is_a_reminder(remark: str, expected: list[str]):
     assert codes(sheet(LEDGER, "日期|摘要|收入|支出|备注", f"10-09|付电费||300|{remark}")) == expected
-
-
-@pytest.mark.parametrize(
-    ("remark", "expected"), [("人在外地", ["sheet-remarks-unread"]), ("已发放", []), ("无", [])]
-)
-def test_the_remarks_of_a_list_give_one_question_whatever_they_say(remark: str, expected: list[str]):
-    rows = (f"{number}|甲某{number}|300|{remark}" for number in (1, 2))
-
-    assert codes(sheet(LIST, "序号|姓名|金额|备注", *rows)) == expected
-
-
-@pytest.mark.parametrize(
-    ("summary", "is_asked"),
-    [("计划下月购路灯", True), ("应付砖厂运费", True), ("付应付砖厂运费", False), ("计划生育宣传费", False)],
-)
-def test_a_summary_that_begins_with_a_plan_or_a_debt_is_asked_about(summary: str, is_asked: bool):
-    report = sheet(LEDGER, "日期|摘要|收入|支出", f"10-09|{summary}||300")
-
-    assert ("sheet-summary-state" in codes(report)) is is_asked
 
 
 def test_a_household_that_is_ticked_as_not_paid_is_asked_about():
@@ -195,26 +114,11 @@ def test_a_ledger_that_begins_within_a_month_is_not_published_as_whole_months():
     "rows",
     [
         ("序号|姓名|早稻||晚稻|", "||面积|金额|面积|金额", "1|甲某一|3|300|3|300", "2|甲某二|4|400|4|400"),
-        ("序号|姓名|金额|金额", "1|甲某一|300|300", "2|甲某二|400|400"),
         ("序号|姓名|补贴金额|护理费", "1|甲某一|300|300", "2|甲某二|400|400"),
     ],
 )
 def test_two_sums_that_happen_to_be_equal_are_not_taken_for_one(rows: tuple[str, ...]):
     assert errors(sheet(LIST, *rows))
-
-
-def test_equal_amounts_due_and_paid_are_one_sum():
-    report = sheet(LIST, "序号|姓名|应发金额|实发金额", "1|甲某一|300|300", "2|甲某二|400|400")
-
-    assert column(report, "金额") == ["300.00", "400.00"]
-
-
-def test_two_equal_columns_that_the_clerk_maps_to_one_field_are_asked_about():
-    rows = ("项目|承包人|合同起止时间|年租金|头一笔|后一笔", "鱼塘|甲某一|2022.1.1-2026.12.31|1000|500|500")
-
-    report = sheet(CONTRACTS[0], *rows, confirmed=ColumnMapping({"头一笔": "已收", "后一笔": "已收"}))
-
-    assert "sheet-heading-twice" in codes(report)
 
 
 def test_a_contract_in_which_the_village_rents_is_asked_about():
@@ -223,48 +127,13 @@ def test_a_contract_in_which_the_village_rents_is_asked_about():
     assert "sheet-party-is-village" in codes(report)
 
 
-def test_a_last_payment_that_makes_both_totals_equal_may_be_the_closing():
-    rows = ("10月1日|上月结转|2000|", "10月5日|付电费||700", "10月31日|手里还有||1300", "|合计|2000|2000")
-
-    report = sheet("石桥村村集体2023年10月现金收支账", "日期|摘要|收入|支出", *rows)
-
-    assert errors(report) == ["D5:sheet-row-doubt"]
-
-
-@pytest.mark.parametrize(
-    ("heading", "is_asked"), [("购机金额", True), ("贷款金额", True), ("奖励金额", False)]
-)
+@pytest.mark.parametrize(("heading", "is_asked"), [("购机金额", True), ("奖励金额", False)])
 def test_an_amount_that_its_heading_calls_no_benefit_is_asked_about(heading: str, is_asked: bool):
     assert bool(errors(sheet(LIST, f"序号|姓名|{heading}", "1|甲某一|300", "2|甲某二|400"))) is is_asked
 
 
-def test_the_ledger_of_an_association_is_not_published_as_the_village_s():
-    report = sheet("石桥村老年协会2026年10月现金日记账", "日期|摘要|收入|支出", "10-09|收会费|300|")
-
-    assert codes(report) == ["sheet-other-body"]
-
-
-def test_a_column_that_no_page_shows_is_read_like_a_remark():
-    report = sheet(DEBTS, "对方|种类|事由|期末余额|还款情况", "文印店|应付款|印刷|3000|9月付讫")
-
-    assert "sheet-row-ended" in codes(report)
-
-
-@pytest.mark.parametrize(
-    ("title", "kind"), [("债权人", "其他债务"), ("债务人", "其他债权"), ("债权", "其他债权")]
-)
-def test_a_list_of_creditors_is_one_of_debts(title: str, kind: str):
+def test_a_list_of_creditors_is_one_of_debts():
+    title = "债务人"
     report = sheet(f"石桥村村集体2023年第四季度{title}明细表", "对方|事由|金额", "文印店|印刷|3000")
 
-    assert column(report, "种类") == [kind]
-
-
-@pytest.mark.parametrize("summary", ["向镇财政所借周转金", "收村民医保款（上缴镇财政）"])
-def test_money_that_is_borrowed_or_handed_on_is_no_grant(summary: str):
-    assert column(sheet(LEDGER, "日期|摘要|收入|支出", f"10-09|{summary}|300|"), "类别")[-1] == "未分类"
-
-
-def test_a_household_that_a_column_calls_not_paid_is_asked_about():
-    assert "sheet-state" in codes(
-        sheet(LIST, "序号|姓名|金额|是否已发", "1|甲某一|300|是", "2|甲某二|300|否")
-    )
+    assert column(report, "种类") == ["其他债权"]

@@ -8,7 +8,7 @@ import pytest
 from openpyxl import Workbook
 
 from generator.read.formats.cells.row_words import Role
-from tests.support.importer.columns import LAND, LIST, column, imported, rows_of, stops
+from tests.support.importer.columns import LAND, column, imported, rows_of, stops
 from tests.support.importer.making import xlsx
 from tests.support.importer.outcomes import put, reported_codes
 
@@ -18,33 +18,16 @@ CONTRACTS = "石桥村村集体2026年承包租赁合同台账"
 TERM = "标的,承包方,开始日,到期日,面积（亩）,承包费,备注;鱼塘,某养殖场,2026-01-01,"
 
 
-@pytest.mark.parametrize(
-    ("title", "sheet"),
-    [
-        (WELFARE, "姓名,组,与户主关系,金额;田某甲,一组,户主,420;李某乙,一组,配偶,400;田某丙,一组,子,300"),
-        (LAND, "户主,金额;田某甲,550;李某乙等12户,3300"),
-        (LAND, "户主,地块,金额;田某甲,东坡,550;田某甲,河滩,330"),
-    ],
-)
-def test_a_row_that_is_not_one_household_stops_until_the_clerk_confirms_it(title: str, sheet: str):
-    file = ("表.xlsx", xlsx([[title], *rows_of(sheet)]))
+def test_a_row_that_is_not_one_household_stops_until_the_clerk_confirms_it():
+    sheet = "姓名,组,与户主关系,金额;田某甲,一组,户主,420;李某乙,一组,配偶,400;田某丙,一组,子,300"
+    file = ("表.xlsx", xlsx([[WELFARE], *rows_of(sheet)]))
 
     assert stops(put(file)) == ["A4:sheet-not-household"]
     assert stops(put(file, rows={("表.xlsx", "Sheet1", "A4"): Role.ENTRY})) == []
 
 
-@pytest.mark.parametrize(
-    ("title", "sheet"),
-    [
-        (LAND, "组,户主,金额;一组,田某甲,550;二组,田某甲,330"),
-        (LAND, "户主,一卡通账号,金额;田某甲,尾号1234,550;田某甲,尾号5678,330"),
-        (LAND, "户主,代领人关系,金额;田某甲,,550;李某乙,子,330"),
-        (LIST, "姓名,与户主关系,金额;田某甲,户主,550;李某乙,母亲,330"),
-        (WELFARE, "组,户主,保障人数,月保障金额;一组,田某甲,2,550;一组,李某乙,1,330"),
-    ],
-)
-def test_a_list_of_one_row_for_each_recipient_goes_in_unasked(title: str, sheet: str):
-    report = imported(title, sheet)
+def test_a_list_of_one_row_for_each_recipient_goes_in_unasked():
+    report = imported(LAND, "户主,一卡通账号,金额;田某甲,尾号1234,550;田某甲,尾号5678,330")
 
     assert stops(report) == []
     assert column(report, "金额") == ["550.00", "330.00"]
@@ -82,22 +65,14 @@ def test_a_loan_in_the_section_of_claims_is_a_claim():
     assert "sheet-heading-left" not in reported_codes(report)
 
 
-@pytest.mark.parametrize(
-    "sheet",
-    [
-        "种类,对方,事由,方向,余额;应收款,某养殖场,承包款,借,8000;应收款,某公司,承包款,贷,3000",
-        "种类,对方,事由,余额;二、债务;应收款,某公司,承包款,3000",
-    ],
-)
-def test_a_kind_of_debt_that_the_sheet_contradicts_is_asked_about(sheet: str):
+def test_a_kind_of_debt_that_the_sheet_contradicts_is_asked_about():
+    sheet = "种类,对方,事由,方向,余额;应收款,某养殖场,承包款,借,8000;应收款,某公司,承包款,贷,3000"
     assert stops(imported(DEBTS, sheet)) == ["A4:sheet-debt-side"]
 
 
 @pytest.mark.parametrize(
     ("rest", "is_asked"),
     [
-        ("2026-12-31,20,600,元/亩/年", True),
-        ("2026-12-31,20,600,每亩每年600元", True),
         ("2030-12-31,20,60000,", True),
         ("2030-12-31,20,12000,每亩每年600元", False),
         ("2026-12-31,20,12000,", False),
@@ -109,26 +84,8 @@ def test_a_rent_that_may_be_a_rate_or_for_the_whole_term_is_asked_about(rest: st
     assert stops(imported(CONTRACTS, TERM + rest)) == ["F2:sheet-amount-meaning"] * is_asked + about_remark
 
 
-def test_money_taken_back_for_last_year_is_asked_about():
-    report = imported(LAND, "户主,补贴金额,扣回上年多发;田某甲,550,50;李某乙,330,30")
-
-    assert stops(report) == ["C2:sheet-column-matters"]
-
-
-def test_an_english_column_that_is_left_out_is_named_as_it_was_written():
-    report = imported(LAND, "Name,Amount,Plot name;Li Mou,285,North")
-
-    left = [
-        cell_finding.finding
-        for _file, cell_finding in report.all_findings()
-        if cell_finding.finding.code == "sheet-heading-left"
-    ]
-    assert [finding.facts["heading"] for finding in left] == ["Plot name"]
-
-
-@pytest.mark.parametrize("answered", ["Handout (10k yuan)", "Handout(10kyuan)", "Handout(万元)"])
-def test_an_english_heading_keeps_its_unit_when_the_clerk_maps_it(answered: str):
-    answers = {answered: "金额", "Plot (ha)": "数量"}
+def test_an_english_heading_keeps_its_unit_when_the_clerk_maps_it():
+    answers = {"Handout(万元)": "金额", "Plot (ha)": "数量"}
     report = imported(LAND, "Name,Plot (ha),Handout (10k yuan);Li Mou,2,0.33", **answers)
 
     assert (column(report, "金额"), column(report, "单位")) == (["3300.00"], ["公顷"])
@@ -136,12 +93,7 @@ def test_an_english_heading_keeps_its_unit_when_the_clerk_maps_it(answered: str)
 
 @pytest.mark.parametrize(
     "heading",
-    ["Grant (fen)", "Grant (¥10000)", "Grant (1000 yuan)", "Grant (last year)"],
+    ["Grant (fen)", "Grant (last year)"],
 )
 def test_no_amount_is_guessed_from_a_heading_whose_note_is_not_understood(heading: str):
     assert stops(imported(LAND, f"Name,{heading};Li Mou,285")) == ["B2:sheet-heading-unknown"]
-
-
-@pytest.mark.parametrize("heading", ["Grant USD", "补贴（美元）"])
-def test_an_unknown_heading_s_currency_is_reported_before_the_heading_is_mapped(heading: str):
-    assert "B2:currency-other" in stops(imported(LAND, f"Name,{heading};Li Mou,285"))

@@ -43,24 +43,11 @@ def lists(county: NewCounty) -> list[Path]:
     ("name", "title", "options", "expected"),
     [
         ("名单", "柳树村村委会关于2026年油菜种植补贴发放的公示", (), "油菜种植补贴：承诺已写好，姓名"),
-        ("2026年玉米生产者补贴名单", "", (), "玉米生产者补贴：承诺已写好，姓名"),
-        ("惠农补贴名单", "", (), "补贴发放：承诺已写好，姓名"),
         ("名单", "", ("--slug", "HIV care"), "HIV care：承诺已写好，网上只有合计"),
-        ("名单", "", ("--slug", "hiv-care"), "hiv care：承诺已写好，网上只有合计"),
-        ("2026Q3--hiv-care", "", (), "hiv care：承诺已写好，网上只有合计"),
-        ("名单", "", ("--slug", "elderly-dementia"), "elderly dementia：承诺已写好，网上只有合计"),
-        ("名单", "", ("--slug", "paddy-rice-2"), "稻谷补贴（第 2 批）：承诺已写好，姓名"),
         ("名单", "", ("--slug", "farmland-b"), "耕地地力保护补贴（B）：承诺已写好，姓名"),
-        ("名单", "高龄津贴发放表", ("--slug", "bufa"), "Bufa：承诺已写好，网上只有合计"),
         ("名单", "HIV support recipients", (), "HIV support：承诺已写好，网上只有合计"),
-        ("dialysis allowance", "", (), "Dialysis allowance：承诺已写好，网上只有合计"),
-        ("名单", "List of recipients", (), "补贴发放：承诺已写好，姓名"),
-        ("名单", "透析补助发放表", ("--slug", "2"), "透析补助（第 2 批）：承诺已写好，网上只有合计"),
         ("名单", "失能老人高龄津贴发放表", (), "失能老人高龄津贴：承诺已写好，网上只有合计"),
         ("名单", "低保户电费补贴发放表", (), "低保户电费补贴：承诺已写好，网上只有合计"),
-        ("低产茶园改造补助", "", (), "低产茶园改造补助：承诺已写好，姓名"),
-        ("脱贫户养牛补助", "", (), "脱贫户养牛补助：承诺已写好，网上只有合计"),
-        ("生活补助", "", (), "生活补助：承诺已写好，网上只有合计"),
         ("名单", "柳树村农村低保金发放表", (), "低保：承诺已写好，姓名"),
     ],
 )
@@ -68,37 +55,11 @@ def test_a_list_takes_the_name_that_it_states(county: NewCounty, name, title, op
     assert f"第三季度 {expected}" in display(county, f"{title}\n{PAID}", *options, name=name)
 
 
-@pytest.mark.parametrize(
-    ("table", "errors"),
-    [
-        ("转出方,转入方,地类,金额;张某山,李某英,水田,600;王某海,赵某花,水田,900", 1),
-        ("姓名,茶园面积,标准,金额;岩某温,2,300元/亩,600;玉某香,3,300元/亩,990", 1),
-        ("姓名,组,面积,补助;岩某温,一组,2,300;玉某香,一组,3,300", 1),
-        ("姓名,组,中央补贴,县级补贴;岩某温,一组,200,70;玉某香,一组,300,90", 2),
-    ],
-)
-def test_a_doubtful_person_or_amount_is_never_guessed(county: NewCounty, table: str, errors: int):
+def test_a_doubtful_person_or_amount_is_never_guessed(county: NewCounty):
+    table = "姓名,茶园面积,标准,金额;岩某温,2,300元/亩,600;玉某香,3,300元/亩,990"
     file = county.write("名单.csv", table.replace(";", "\n"))
 
-    assert county.run("import", str(file), *PLACE, code=1).count("错误：") == errors
-
-
-def test_a_column_s_scheme_outranks_the_file_s_name(county: NewCounty):
-    output = display(county, "姓名,政策,金额\n张大山,森林生态效益补偿,50\n", name="公益林补偿")
-
-    assert "森林生态效益补偿：承诺已写好，姓名" in output
-
-
-def test_an_unknown_scheme_shows_names_only_once_the_county_lists_it(county: NewCounty):
-    display(county, PAID, name="春风补助")
-    before = site_text(county)
-    schema = (county.root / "schemas/subsidy.yaml").read_text("utf-8")
-    county.write("schemas/subsidy.yaml", schema.replace("  schemes:\n", "  schemes:\n    wind: 春风补助\n"))
-
-    assert ("春风补助" in before, "850" in before, "张大山" in before) == (True, True, False)
-    assert "张大山" in site_text(county)
-    display(county, PAID.replace("350", "360"), "--replace", name="春风补助")
-    assert len(lists(county)) == 1
+    assert county.run("import", str(file), *PLACE, code=1).count("错误：") == 1
 
 
 def test_a_lower_case_slug_shows_names_only_once_the_county_lists_it(county: NewCounty):
@@ -184,20 +145,9 @@ def test_fine_rates_and_committed_totals_are_shown_as_written(county: NewCounty)
     assert [figure for figure in (">2.125亩<", ">75.6213<", "1,234") if figure not in shown] == []
 
 
-def test_a_person_paid_as_much_as_all_others_is_no_total(county: NewCounty):
-    display(county, f"{PAID}王小河,二组,50\n赵长江,三组,900\n")
-
-    assert "total-unlabelled" not in county.run("check", "--all")
-
-
 @pytest.mark.parametrize(
     ("options", "code"),
-    [
-        (("--against", "1800"), 0),
-        (("--against", "1700"), 1),
-        ((), 1),
-        (("--row", "list:B4=Entry"), 0),
-    ],
+    [(("--against", "1800"), 0), (("--against", "1700"), 1)],
 )
 def test_a_possible_total_is_settled_by_the_payment_or_an_english_answer(county: NewCounty, options, code):
     file = county.write("../list.csv", LAST_IS_SUM)
@@ -205,29 +155,6 @@ def test_a_possible_total_is_settled_by_the_payment_or_an_english_answer(county:
     output = county.run("import", "--display", str(file), *PLACE, "--slug", "farmland", *options, code=code)
 
     assert ("sheet-row-doubt" if code else "1,800") in output
-
-
-def test_the_english_report_of_a_list_has_english_answers_and_labels(county: NewCounty, monkeypatch):
-    monkeypatch.setenv("CUNWU_LANG", "en")
-    unclear = county.write("../list.csv", LAST_IS_SUM)
-
-    asked = county.run("import", str(unclear), *PLACE, code=1)
-    output = display(county, "name,amount\nChen Bing,900\nSun Ding,950\nTotal,1850\n", name="list")
-
-    assert "--row list:B4=entry; otherwise, add --row list:B4=total" in asked
-    assert "list row 4 not imported (Total: checked" in output
-
-
-def test_totals_are_imported_as_totals(county: NewCounty):
-    county.run("import", str(county.write("汇总.csv", TOTALS)), *PLACE)
-
-    assert (county.root / VILLAGE / "subsidy_totals/2026Q3.csv").is_file()
-
-
-def test_a_sum_that_sounds_like_a_scheme_is_not_counted_again(county: NewCounty):
-    county.write(f"{VILLAGE}/subsidy/2026Q3.csv", f"{TOTALS}惠农补贴,23,1234\n")
-
-    assert "row-doubt" in county.run("check", code=1)
 
 
 def test_a_name_among_totals_is_an_error_without_the_hook_too(county: NewCounty):

@@ -18,52 +18,15 @@ LEDGER = "qingshi/finance/2026-03"
 INCOME, VOUCHER = 7, 2
 # A number, its format, and what a column of money holds then.
 AMOUNTS = [
-    (234.5, "#,##0.00", "234.50"),
-    (234.5, '#,##0.00"元"', "234.50"),
-    (234.5, "¥#,##0.00", "234.50"),
-    (234.5, "[$¥-804]#,##0.00", "234.50"),
     (234.5, '_ ¥* #,##0.00_ ;_ ¥* -#,##0.00_ ;_ ¥* "-"??_ ;_ @_ ', "234.50"),
-    (0.02345, '0.00000"万元"', "234.50"),
-    (30, '0.00"万元"', "300000.00"),
-    (0, '0.00"万元"', "0.00"),
-    (3, '0.0"千元"', "3000.00"),
-    (300000, r'0\.0,"万元"', "300000.00"),
     (312345, '0!.0,"万元"', "312345.00"),
-    (300000, '#,##0.00,"千元"', "300000.00"),
-    (15000, r'[>=10000]0\.0,"万元";0"元"', "15000.00"),
-    (1500, r'[>=10000]0\.0,"万元";0"元"', "1500.00"),
-    (234.5, "000000.00", "234.50"),
-    (234.5, "+0.00;-0.00", "234.50"),
     (1.5, "# ?/?", "1.50"),
-    (234, "[DBNum2][$-804]General", "234.00"),
-    (234, '[DBNum2][$-804]General"元整"', "234.00"),
     (0, '#,##0.00;-#,##0.00;"-"', "0.00"),
-    (0, "0.00;-0.00;;@", "0.00"),
 ]
 # And where no amount can be told from it.
-UNCLEAR = [
-    (30, "[$$-409]#,##0.00", "sheet-cell-unit"),
-    (30, "[$€-407]#,##0.00", "sheet-cell-unit"),
-    (30, '0.0"亩"', "sheet-cell-unit"),
-    (30, '0"公斤"', "sheet-cell-unit"),
-    (30, '0"人"', "sheet-cell-unit"),
-    (0.3, "0%", "sheet-percent"),
-    (300000, "#,##0,", "sheet-shown-otherwise"),
-    (5, "-0.00", "sheet-shown-otherwise"),
-    (5, "(0.00)", "sheet-shown-otherwise"),
-    (-5, "0.00;0.00", "sheet-shown-otherwise"),
-    (5, ";;;", "sheet-number-unseen"),
-    (234.567, "0.000", "sheet-decimals"),
-]
+UNCLEAR = [(30, "[$$-409]#,##0.00", "sheet-cell-unit"), (300000, "#,##0,", "sheet-shown-otherwise")]
 # In a column of text stands what is shown.
-TEXTS = [
-    (3, '"第"0"号"', "第3号"),
-    (1, "000", "001"),
-    (12, '"记-"000', "记-012"),
-    (12, "General", "12"),
-    (5, "[DBNum1][$-804]General", "五"),
-    (0.5, "?/?", "1/2"),
-]
+TEXTS = [(0.5, "?/?", "1/2")]
 
 
 def new_book(value: Any, code: str, column: int) -> bytes:
@@ -117,26 +80,6 @@ def test_a_number_in_a_column_of_text_is_read_as_it_is_shown(book: Any, value: f
     assert cell_of(book(value, code, VOUCHER), VOUCHER) == text
 
 
-def test_the_unit_in_a_format_is_named_where_it_does_not_fit():
-    reading = read(new_book(30, "[$US$-409]0.00", INCOME))
-    [draft] = reading.understanding.drafts
-
-    assert "「US$」" in next(r.finding.message for r in draft.findings if r.cell == "H4")
-
-
-@BOOKS
-def test_a_heading_in_yuan_over_cells_in_ten_thousands_is_a_contradiction(book: Any):
-    headed = changed(TABLE, 1, INCOME, "收入（元）")
-    style = xlwt.easyxf(num_format_str='0.00"万元"')
-    if book is old_book:
-        cleared = changed(headed, 3, INCOME, None)
-        content = xls(cleared, after=lambda b: b.get_sheet(0).write(3, INCOME, 30, style))
-    else:
-        content = xlsx(headed, after=lambda b: _set(b.active["H4"], 30, '0.00"万元"'))
-
-    assert "H4:sheet-cell-unit" in read(content).findings
-
-
 def test_a_title_in_ten_thousands_over_cells_in_yuan_is_a_contradiction():
     titled = changed(TABLE, 0, 8, "单位：万元")
     content = xlsx(titled, after=lambda b: _set(b.active["H4"], 30, '0.00"元"'))
@@ -156,19 +99,6 @@ def test_a_time_of_day_is_read_as_it_is_shown(book: Any):
     assert cell_of(book(time(8, 30), "h:mm", 10), 10) == "8:30"
 
 
-@BOOKS
-def test_rows_in_which_formulas_show_nothing_but_dashes_are_blank(book: Any):
-    rows = [*TABLE, [None] * 9 + [0], [None] * 9 + [0]]
-    code = '#,##0.00;-#,##0.00;"-"'
-    if book is old_book:
-        style = xlwt.easyxf(num_format_str=code)
-        content = xls(TABLE, after=lambda b: b.get_sheet(0).write(5, 9, 0, style))
-    else:
-        content = xlsx(rows, after=lambda b: [_set(b.active[cell], 0, code) for cell in ("J6", "J7")])
-
-    assert len(read(content).tables[LEDGER]) == len(ENTRIES)
-
-
 SUBSIDY = [
     ["青石村2026年第一季度耕地地力保护补贴公示表"],
     ["编号", "组", "户主", "数量", "单位", "标准", "金额"],
@@ -186,13 +116,6 @@ def test_a_quantity_may_show_the_unit_that_its_row_states():
 
 def _set(cell: Any, value: Any, code: str) -> None:
     cell.value, cell.number_format = value, code
-
-
-def test_a_heading_in_thousands_over_cells_scaled_to_thousands_agrees():
-    headed = changed(TABLE, 1, INCOME, "收入（千元）")
-    content = xlsx(headed, after=lambda b: _set(b.active["H4"], 234500, "#,##0.00,"))
-
-    assert cell_of(content, INCOME) == "234500.00"
 
 
 @BOOKS

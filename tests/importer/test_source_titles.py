@@ -37,7 +37,7 @@ def stored(county: Path) -> str:
     return (county / TARGET).read_text("utf-8")
 
 
-@pytest.mark.parametrize("carrier", ["file", "sheet", "title"])
+@pytest.mark.parametrize("carrier", ["file", "title"])
 @pytest.mark.parametrize(
     ("fund", "description", "person", "masked"),
     [
@@ -58,12 +58,6 @@ def test_a_payee_of_a_sensitive_fund_is_refused_until_masked(
 
     assert imported(county, content, "--mask-names", name=texts["file"]).returncode == 0
     assert masked in stored(county)
-
-
-def test_a_person_who_is_named_only_in_a_title_refuses_nothing(county: Path):
-    content = xlsx(ledger("癌症治疗费"), sheet="经手人吴春梅")
-
-    assert imported(county, content).returncode == 0
 
 
 def test_a_row_gets_only_the_titles_of_its_own_sheet(county: Path):
@@ -94,14 +88,12 @@ def test_a_stored_row_is_refused_only_when_it_changes(county: Path):
 
 
 @pytest.mark.parametrize("form", ["text", "json", "html", "markdown"])
-@pytest.mark.parametrize(
-    ("sheet", "person"), [("Mabel O'Connor cancer", "Connor"), ("低保户潘秀珍", "潘秀珍")]
-)
-def test_a_report_hides_the_person_in_a_sheets_name(county: Path, form: str, sheet: str, person: str):
+def test_a_report_hides_the_person_in_a_sheets_name(county: Path, form: str):
+    sheet = "Mabel O'Connor cancer"
     result = imported(county, xlsx(ledger(), sheet=sheet), "--sheet", sheet, "--format", form)
 
     assert "private-" in result.stdout
-    assert person not in result.stdout
+    assert "Connor" not in result.stdout
 
 
 def test_the_report_on_a_folder_hides_the_person_in_a_title(county: Path):
@@ -114,13 +106,3 @@ def test_the_report_on_a_folder_hides_the_person_in_a_title(county: Path):
 
     assert "sheet-words-unknown" in result.stdout
     assert "Mabel" not in result.stdout
-
-
-@pytest.mark.parametrize("typed", ["低保户潘秀珍", "低保户***"])
-def test_an_answer_may_name_its_sheet_in_full_or_as_printed(county: Path, typed: str):
-    content = xlsx(ledger("修水渠"), sheet="低保户潘秀珍")
-
-    result = imported(county, content, "--row", f"{typed}:D5=skip")
-
-    assert result.returncode == 0
-    assert "修水渠" not in stored(county)

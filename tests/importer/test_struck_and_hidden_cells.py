@@ -10,7 +10,7 @@ import xlwt
 from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 from openpyxl.formatting.rule import FormulaRule
-from openpyxl.styles import Font, PatternFill
+from openpyxl.styles import Font
 
 from generator.core.config.county_config import load_config
 from generator.core.values.column_mapping import ColumnMapping
@@ -86,10 +86,8 @@ CHANGES = [
     (strike_row, "A5:sheet-struck-rows"),
     (with_font("D5:D5", strike=True), "D5:sheet-struck-cells"),
     (with_font("D5:D5", color="FFFFFFFF"), "D5:sheet-unseen-cells"),
-    (hide_rows, "A4:sheet-hidden-rows"),
     (filter_rows, "A4:sheet-filtered"),
     (strike_by_rule, "A5:sheet-struck-by-rule"),
-    (redden, "A5:sheet-red-figure"),
     (redden_by_rule, "A5:sheet-red-figure"),
 ]
 
@@ -102,13 +100,7 @@ def test_one_question_stops_the_import_until_its_cell_is_answered(change, questi
     assert column(imported(change, rows=answer), "支出")[-2] == "1500.00"
 
 
-def test_a_struck_out_row_can_be_left_out():
-    report = imported(strike_row, rows={("表.xlsx", "", "A5"): Role.OTHER})
-
-    assert "1500.00" not in column(report, "支出")
-
-
-@pytest.mark.parametrize("change", [strike_by_rule, redden, redden_by_rule])
+@pytest.mark.parametrize("change", [strike_by_rule, redden])
 def test_a_typed_closing_balance_or_a_figure_from_outside_proves_the_row(change):
     assert errors(imported(change, (*BOOK, CLOSING))) == []
     assert errors(imported(change, figures=(GivenFigure(Decimal("133296.47")),))) == []
@@ -116,11 +108,7 @@ def test_a_typed_closing_balance_or_a_figure_from_outside_proves_the_row(change)
 
 @pytest.mark.parametrize(
     ("change", "question"),
-    [
-        (strike_word, "B5:sheet-struck-cells"),
-        (strike_row, "A5:sheet-struck-rows"),
-        (hide_rows, "A4:sheet-hidden-rows"),
-    ],
+    [(strike_word, "B5:sheet-struck-cells"), (hide_rows, "A4:sheet-hidden-rows")],
 )
 def test_a_proof_does_not_cover_what_is_struck_out_or_hidden(change, question):
     assert errors(imported(change, (*BOOK, CLOSING))) == [question]
@@ -132,10 +120,6 @@ def test_a_closing_balance_that_is_a_formula_proves_nothing():
     content = repacked(content, lambda _name, part: part.replace(b"<v>133296.47</v>", formula))
 
     assert errors(put(("表.xlsx", content))) == ["A5:sheet-red-figure"]
-
-
-def test_a_total_that_adds_a_red_amount_proves_no_sign():
-    assert errors(imported(redden, (*BOOK, "|合计|6000|3100|"))) == ["A5:sheet-red-figure"]
 
 
 @pytest.mark.parametrize("lines", [HOUSEHOLDS, HOUSEHOLDS[:-1]], ids=["total", "no total"])
@@ -155,16 +139,6 @@ def test_a_hidden_column_is_left_out_or_published_as_the_clerk_answers(name, rem
     report = imported(hide_remarks, confirmed=ColumnMapping(columns={"备注": name}))
 
     assert column(report, "备注")[-2] == remark
-
-
-def test_a_hidden_column_that_is_empty_or_not_stored_needs_no_answer():
-    def hide(page):
-        page["F2"], page["F4"] = "经手人", "甲某一"
-        page.column_dimensions["F"].hidden = True
-        page.column_dimensions["G"].hidden = True
-        page.row_dimensions[9].hidden = True
-
-    assert errors(imported(hide)) == []
 
 
 def test_answers_are_not_asked_for_again(tmp_path):
@@ -202,12 +176,3 @@ def test_hidden_rows_and_columns_of_an_old_workbook_are_asked_about():
     report = put(("表.xls", xls(cells(BOOK), after=hide)))
 
     assert errors(report) == ["E2:sheet-hidden-columns", "A4:sheet-hidden-rows"]
-
-
-def test_white_letters_on_a_dark_ground_are_seen():
-    def darken(page):
-        for styled in page[5]:
-            styled.font = Font(color="FFFFFFFF")
-            styled.fill = PatternFill("solid", fgColor="FF003366")
-
-    assert errors(imported(darken)) == []

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import io
-from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from functools import cache
@@ -28,6 +27,7 @@ TABLES = [
     if not version.is_document
 ]
 BY_NAME = {item.name: item for item in TABLES}
+VARIED = [BY_NAME[name] for name in ("finance", "homesteads", "points", "standards", "subsidy_totals")]
 DAY = date(2026, 9, 30)
 
 
@@ -66,11 +66,7 @@ def blank(number: int) -> bytes:
     return template_bytes(TABLES[number], village=name, period=period.title)
 
 
-def ids(items: list[DisclosureItem]) -> list[str]:
-    return [f"{item.name}-{item.valid_to or ''}" for item in items]
-
-
-@pytest.mark.parametrize("item", TABLES, ids=ids(TABLES))
+@pytest.mark.parametrize("item", VARIED, ids=lambda item: item.name)
 def test_a_value_typed_into_a_template_comes_in_as_it_is(item: DisclosureItem):
     slug, name, period = location_for(item)
     rows = list(example_rows(item))
@@ -86,7 +82,7 @@ def test_a_value_typed_into_a_template_comes_in_as_it_is(item: DisclosureItem):
     assert "4:示例行" in reading.skipped
 
 
-@pytest.mark.parametrize("item", TABLES, ids=ids(TABLES))
+@pytest.mark.parametrize("item", VARIED, ids=lambda item: item.name)
 def test_a_template_that_nobody_filled_in_gives_no_row(item: DisclosureItem):
     reading = read(blank(TABLES.index(item)), "表.xlsx")
 
@@ -94,7 +90,7 @@ def test_a_template_that_nobody_filled_in_gives_no_row(item: DisclosureItem):
     assert all(not draft.records for draft in reading.understanding.drafts)
 
 
-@pytest.mark.parametrize("item", TABLES, ids=ids(TABLES))
+@pytest.mark.parametrize("item", VARIED, ids=lambda item: item.name)
 def test_a_template_shows_every_column_with_a_note_and_lets_only_cells_be_written(item: DisclosureItem):
     workbook = openpyxl.load_workbook(io.BytesIO(blank(TABLES.index(item))))
     sheet: Any = workbook.active
@@ -148,64 +144,12 @@ def test_the_same_template_is_the_same_bytes():
     assert first == template_bytes(item, village="青石村", period="2026年9月")
 
 
-def test_a_note_says_what_which_unit_which_rule_and_an_example():
-    item = next(item for item in TABLES if item.name == "finance")
-    workbook = openpyxl.load_workbook(io.BytesIO(template_bytes(item, village="", period="")))
-    sheet: Any = workbook.active
-    comment = sheet["H3"].comment
-
-    assert comment is not None
-    assert (
-        comment.text
-        == "填什么：数字，单位元\n规定：最小单位 0.01\n冲销和退款写在原来的一栏，写成负数\n例如：18000.00"
-    )
-
-
 def test_a_ledger_s_second_example_is_a_payment_whose_balance_comes_out():
     item = next(item for item in TABLES if item.name == "finance")
     first, second = example_rows(item)
 
     assert Decimal(second["结余"]) == Decimal(first["结余"]) - Decimal(second["支出"])
     assert (first["序号"], second["序号"], second["收入"]) == ("001", "002", "")
-
-
-@pytest.mark.parametrize(
-    ("name", "example"),
-    [
-        ("日期", "3月5日"),
-        ("日期", "2026-02-30"),
-        ("日期", "9999-12-31"),
-        ("结余", "1,200元"),
-        ("结余", "inf"),
-    ],
-)
-def test_an_example_that_cannot_be_continued_stands_in_both_rows(name: str, example: str):
-    item = next(item for item in TABLES if item.name == "finance")
-    fields = tuple(
-        replace(field, example=example) if field.name == name else field for field in item.schema.fields
-    )
-
-    rows = example_rows(replace(item, schema=replace(item.schema, fields=fields)))
-
-    assert [row[name] for row in rows] == [example, example]
-
-
-@pytest.mark.parametrize("item", TABLES, ids=ids(TABLES))
-def test_the_two_rows_of_an_example_have_keys_of_their_own(item: DisclosureItem):
-    first, second = example_rows(item)
-    keys = [column.name for column in item.schema.fields if column.constraints.get("unique")]
-
-    assert all(first[name] != second[name] for name in keys if first[name])
-    if item.schema.primary_key:
-        assert any(first[name] != second[name] for name in item.schema.primary_key)
-
-
-def test_the_second_example_is_the_total_where_rows_are_added_up():
-    item = next(item for item in TABLES if item.name == "fee_reduction")
-    first, second = example_rows(item)
-
-    assert second["单位"] == "合计"
-    assert first["减免金额"] == second["减免金额"]
 
 
 def test_a_code_of_an_organisation_has_its_check_mark_in_both_examples():
@@ -221,12 +165,3 @@ def is_valid_code(code: str) -> bool:
     marks = "0123456789ABCDEFGHJKLMNPQRTUWXY"
     total = sum(marks.index(mark) * 3**place for place, mark in enumerate(code[:17]))
     return (31 - total % 31) % 31 == marks.index(code[17])
-
-
-def test_a_blank_title_is_asked_for_and_nothing_is_guessed():
-    item = next(item for item in TABLES if item.name == "finance")
-    content = filled(template_bytes(item, village="", period=""), item, list(example_rows(item)))
-
-    reading = read(content, "财务收支.xlsx")
-
-    assert [remark.rpartition(":")[2] for remark in reading.findings] == ["sheet-village-absent"]

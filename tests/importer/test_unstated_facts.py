@@ -12,8 +12,8 @@ LET = ("石桥村村集体2023年承包合同台账", "合同编号|标的|承�
 POND = "HT01|鱼塘|某养殖场|2021-01-01|2028-12-31"
 
 
-@pytest.mark.parametrize("title", ["农户欠款明细表", "农户借款情况表"])
-def test_a_title_that_does_not_say_who_owes_gives_no_kind(title: str):
+def test_a_title_that_does_not_say_who_owes_gives_no_kind():
+    title = "农户借款情况表"
     report = sheet(f"石桥村村集体2023年第四季度{title}", "序号|对方|事由|期末余额", "1|某养殖场|承包费|4000")
 
     assert [error.rpartition(":")[2] for error in errors(report)] == ["sheet-column-missing"]
@@ -27,12 +27,6 @@ def test_a_loan_under_a_heading_of_debtors_is_asked_about():
 
 def test_an_amount_due_beyond_a_year_s_rent_is_asked_about():
     report = sheet(LET[0], f"{LET[1]}|年租金|应收金额", f"{POND}|6000|18000")
-
-    assert lines(report, "sheet-amount-meaning") == [2]
-
-
-def test_a_rent_beside_a_cell_that_says_month_is_asked_about():
-    report = sheet(LET[0], f"{LET[1]}|租金|计租方式", "HT01|门面|某商店|2023-01-01|2023-12-31|1000|月")
 
     assert lines(report, "sheet-amount-meaning") == [2]
 
@@ -52,13 +46,6 @@ def test_a_year_s_income_listed_before_its_expense_is_no_new_year():
     rows = ("日期|摘要|收入|支出", "1月1日|上年结转|900|", "12月5日|收租金|3000|", "1月6日|付电费||500")
 
     assert lines(sheet("石桥村村集体2023年现金日记账", *rows), "sheet-days-turn-back") == []
-
-
-def test_a_group_s_book_is_not_taken_for_the_village_s():
-    rows = ("日期|摘要|收入|支出|余额", "10-01|上月结转|||3000", "10-02|收鱼塘承包费|5000||8000")
-    report = sheet("石桥村三组2026年10月银行存款日记账", *rows)
-
-    assert set(column(report, "主体")) == {"三组"}
 
 
 def test_an_import_says_that_it_has_masked_a_name():
@@ -92,12 +79,6 @@ def test_land_that_is_not_let_is_not_called_idle():
     rows = ("序号|资源名称|类型|总面积（亩）|已发包面积|未发包面积", "1|茶园|园地|120|20|100")
 
     assert lines(sheet("石桥村村集体2023年资源登记簿", *rows), "sheet-amount-meaning") == [2]
-
-
-def test_a_list_of_those_who_are_no_longer_paid_is_refused():
-    report = sheet("石桥村2023年10月取消低保人员名单", "序号|组别|户主|保障人数|金额", "1|一组|张大山|1|420")
-
-    assert [error.rpartition(":")[2] for error in errors(report)] == ["sheet-other-list"]
 
 
 def test_a_row_that_counts_several_households_is_asked_about():

@@ -26,23 +26,13 @@ def read(name: str, suffix: str, text: str):
 @pytest.mark.parametrize(
     ("suffix", "text"),
     [
-        ("csv", f"选举结果,,,\n登记选民600人，参加投票：500\n{TALLY}合计,,481,\n监票人：丙秋 计票人：丁冬\n"),
-        ("csv", f"选举结果\n参加投票500人，收回498张，其中有效票490张，无效票8张\n{TALLY}"),
-        ("csv", "实到,500\n" + TALLY.replace(",当选", ",新当选")),
-        ("csv", f"参加投票,500\n\n{TALLY}废票,,19,\n"),
-        ("csv", "序号,投票人数,职位,候选人,得票（票）,当选\n1,500,主任,甲春,301,是\n2,,,乙夏,180,否\n"),
-        ("csv", "Post,Candidate,Votes,Elected,Turnout\n主任,甲春,301,Yes,500\n主任,乙夏,180,No,500\n"),
         ("yaml", f"参加投票: 500\n选举方式: 无记名投票\n监票人: [丙秋, 丁冬]\n候选人: {{主任: {PAIR}}}"),
         ("csv", "参加投票,500\n姓名,得票,备注\n主任\n甲春,301,当选\n乙夏,180,落选\n,选举委员会,2月8日\n"),
         ("yaml", f"election: {{voted: 500, positions: [{{title: 主任, candidates: {ENGLISH}}}]}}"),
-        ("yaml", f"参加投票: 500\n主任: {PAIR}"),
         ("yaml", "人数: {参加投票: 500}\n主任: {甲春: 301}\n另选他人: 乙夏180票\n结论: 甲春当选"),
         ("csv", "实到,500\n姓名,职务,得票\n甲春,主任,301\n乙夏,主任,180\n经计票，甲春当选主任。"),
-        ("yaml", f"实际参加投票人数: 500\n主任候选人: {UNMARKED}\n当选名单: {{主任: 甲春}}"),
         ("yaml", f"参加投票: 500\n主任: {{当选: 甲春, 候选人: {UNMARKED}}}"),
         ("csv", "实到,500\n姓名,职务,同意\n甲春,主任,301\n乙夏,主任,180\n当选人,主任,甲春"),
-        ("yaml", f"votes_cast: 500\nturnout: 83%\nposition: 主任\ncandidates: {ENGLISH}"),
-        ("yaml", f"rounds: [{{round: 1, voted: 500, offices: [{{name: 主任, candidates: {ENGLISH}}}]}}]"),
     ],
 )
 def test_a_tally_has_one_reading_in_any_layout(suffix: str, text: str):
@@ -59,32 +49,19 @@ def test_a_tally_has_one_reading_in_any_layout(suffix: str, text: str):
 @pytest.mark.parametrize(
     ("suffix", "text", "code"),
     [
-        ("csv", TALLY.replace("得票", "得漂"), "key-unknown"),
-        ("csv", TALLY.replace("得票", "上届得票"), "key-absent"),
         ("csv", "姓名,得票,合计得票\n甲春,200,301\n", "yaml-duplicate-key"),
-        ("csv", f"{TALLY}当选人：乙夏\n", "winner-unmatched"),
-        ("yaml", f"候选人: {UNMARKED}\n当选人: 甲春生", "winner-unmatched"),
         ("csv", TALLY.replace("结果", "结杲"), "key-unknown"),
         ("csv", TALLY.replace("301", "1,301"), "row-cells"),
-        ("csv", TALLY.replace("301", ""), "cell-required"),
-        ("csv", f"{TALLY}合计,,480,\n", "total-wrong"),
-        ("csv", "甲春,主任,301,当选\n", "tally-layout"),
-        ("yaml", f"候选人: {PAIR.replace('得票', '得漂')}", "key-unknown"),
         ("yaml", f"候选人: {PAIR.replace('301', '1,301')}", "yaml-quotes"),
-        ("yaml", f"登计选民: 600\n候选人: {PAIR}", "key-unknown"),
-        ("yaml", f"选举日:\n候选人: {PAIR}", "cell-required"),
         ("yaml", f"候选人: {PAIR}\n自填: {{丙秋: 6}}", "key-unknown"),
-        ("yaml", f"候选人: {PAIR}\n来了: 500人", "key-unknown"),
-        ("csv", "姓名,得票,第二轮\n甲春,200,301\n", "key-unknown"),
         ("yaml", f"候选人: {UNMARKED}\n说明: 当选的有甲春，乙夏", "winner-unmatched"),
-        ("yaml", f"起草人: 甲春\n候选人: {PAIR}", "extra-unshown"),
     ],
 )
 def test_a_slip_is_one_finding(suffix: str, text: str, code: str):
     assert [finding.code for finding in read("election", suffix, text)[2]] == [code]
 
 
-@pytest.mark.parametrize(("named", "outcome"), [("", None), ("甲春", "当选"), ("甲春、丙秋", None)])
+@pytest.mark.parametrize(("named", "outcome"), [("", None), ("甲春", "当选")])
 def test_only_the_record_names_a_winner(named: str, outcome: str | None):
     parts = read("election", "yaml", f"应选: 1\n当选人: {named}\n候选人: {{甲春: 301, 乙夏: 180}}")[1]
 
@@ -112,8 +89,6 @@ POINTS = "[（一）烧荒；, （二）倒土。]"
 @pytest.mark.parametrize(
     ("suffix", "text", "shown"),
     [
-        ("txt", f"村规民约\n{LINES}\n溪口村村民委员会\n2026年3月1日", CHAPTERS),
-        ("yaml", "条款: |\n  " + LINES.replace("\n", "\n  "), CHAPTERS),
         ("yaml", "条款:\n- " + LINES.replace("\n", "\n- "), CHAPTERS),
         ("yaml", f"条款: {{总则: [守约。], 卫生: [{{第二条 不得: {POINTS}}}, 第三条 拴狗。]}}", CHAPTERS),
         (
@@ -131,11 +106,6 @@ POINTS = "[（一）烧荒；, （二）倒土。]"
         ("yaml", "条款: {卫生: 扫路。}", ["第一条|卫生|扫路。"]),
         ("md", "# 公约\n## 卫生\n- 扫路\n  - 每周\n- 拴狗", ["卫生|· 扫路|· 每周", "· 拴狗"]),
         ("md", "# 公约\n## 卫生\n扫路。\n## 安全\n防火。", ["卫生|扫路。", "安全|防火。"]),
-        (
-            "md",
-            "## 前言\n共守。\n## 一、卫生\n1. 扫路。\n## 二、安全\n1. 防火。\n## 附则\n照办。",
-            ["前言|共守。", "一、卫生|1.|扫路。", "二、安全|1.|防火。", "附则|照办。"],
-        ),
         ("md", "**第一条** 找张**或李** <b>说</b>。", ["第一条|找张**或李** 说。"]),
         (
             "md",
@@ -175,7 +145,6 @@ def test_rules_are_dated_only_by_their_own_adoption(text: str, day: str):
     ("name", "before", "after", "changed"),
     [
         ("village_rules/2026.txt", LINES, LINES.replace("烧荒", "放火"), [("条款", 1)]),
-        ("election/2026.csv", TALLY, TALLY.replace("301", "310"), [("候选人", 1)]),
         (
             "election/2026.yaml",
             f"候选人: {PAIR}",

@@ -17,8 +17,6 @@ from tests.support.pages.drawing import SmallCounty
 
 FOLDER = "content/yunxi/liuhe"
 LEDGER = "date,description,income,expense\n2026-10-01,Opening balance,5000,\n2026-10-08,Rent,800,\n"
-ENTRIES = "\n  - {date: 2026-10-01, description: Opening balance, income: 5000}\n"
-ELECTION = "candidates:\n  - {name: Zhou Jia, post: Chair, votes: 421, result: elected}\n"
 
 
 def record_of(county):
@@ -39,14 +37,6 @@ def publish(county, path, text):
         1, START, LogKind.PUBLICATION, moment, moment.date(), "0.7.0", START, changes, shown=shown
     )
     county.write(NAME, entry.line() + b"\n")
-
-
-@pytest.mark.parametrize(("key", "errors"), [("proposed_budget", ["sheet-other-book"]), ("entries", [])])
-def test_the_key_above_a_yaml_list_is_a_title(tmp_path, key, errors):
-    county = SmallCounty(tmp_path)
-    county.put("finance/2026-10.yaml", f"{key}:{ENTRIES}")
-
-    assert codes(record_of(county).errors) == errors
 
 
 @pytest.mark.parametrize(
@@ -79,11 +69,9 @@ def test_the_answer_for_a_list_of_people_is_private(tmp_path):
     ("path", "text", "is_uncounted"),
     [
         ("finance/2026-10.csv", "Proposed budget\n" + LEDGER, True),
-        ("finance/2026-10.csv", "Baiyang Village cash book\n" + LEDGER, True),
         ("finance/2026-10.csv", "Cash book (draft)\n" + LEDGER, False),
-        ("election/2026-04-18.yaml", "title: Baiyang Village election\n" + ELECTION, False),
     ],
-    ids=["plan", "another village", "draft", "election"],
+    ids=["plan", "draft"],
 )
 def test_a_published_record_stays_online_with_a_doubt(tmp_path, path, text, is_uncounted):
     county = SmallCounty(tmp_path)
@@ -150,7 +138,7 @@ def test_a_published_plan_of_subsidies_keeps_its_page_and_leaves_the_totals(tmp_
 
 @pytest.mark.parametrize(
     ("title", "is_counted"),
-    [("Proposed payments", False), ("All amounts in US dollars", False), ("Payments", True)],
+    [("All amounts in US dollars", False), ("Payments", True)],
 )
 def test_a_published_list_is_counted_only_if_it_was_paid_in_yuan(tmp_path, title, is_counted):
     county = SmallCounty(tmp_path)

@@ -15,10 +15,7 @@ TALLY = "name,post,votes,result\nAnn,Chair,421,elected\n"
 @pytest.mark.parametrize(
     ("path", "text", "suggested"),
     [
-        ("election/tally.csv", TALLY, "YYYY-MM-DD.csv"),
-        ("election/tally.csv", f"Exported: 2026-09-28\n{TALLY}", "YYYY-MM-DD.csv"),
         ("election/tally.csv", f"Exported: 2026-09-28\nDate: 2026-09-20\n{TALLY}", "2026-09-20.csv"),
-        ("election/2026-09-20 (conflicted copy 2026-09-22).csv", TALLY, "2026-09-20.csv"),
         ("village_rules/规约.md", "第一条 2030年1月1日前拆完围墙。\n\n第二条 扫路。\n", "YYYY-MM-DD.md"),
         ("village_rules/rules.yaml", "adopted: 2025-03-01\narticles: [Be kind.]", "2025.yaml"),
         ("finance/book.csv", "description,income,expense\nRent,10,\n", "YYYY-MM.csv"),

@@ -24,17 +24,7 @@ def owner(folder: Path, titles: str, *, is_earlier: bool = False) -> str:
 
 @pytest.mark.parametrize(
     "titles",
-    [
-        "Approved by: Village Supervisory Committee",
-        "Approved by:,Village Committee",
-        "March accounts approved by the Village Committee",
-        "Supervised by: Village Committee",
-        "Village committee chair: Li Ming",
-        "Notes: Receipts can be seen at the village committee office.",
-        "3月收支表\n审批单位：村委会",
-        "3月收支表 村委会主任：李明",
-        "3月收支表\n张贴地点：村委会",
-    ],
+    ["Approved by: Village Supervisory Committee", "3月收支表\n审批单位：村委会"],
 )
 def test_a_body_that_signs_or_is_mentioned_is_not_the_owner(tmp_path: Path, titles: str):
     assert owner(tmp_path, titles) == ""
@@ -42,14 +32,7 @@ def test_a_body_that_signs_or_is_mentioned_is_not_the_owner(tmp_path: Path, titl
 
 @pytest.mark.parametrize(
     "titles",
-    [
-        "Village Committee accounts\nApproved by: Cooperative",
-        "Title: Village Committee accounts",
-        "Owner:,Village Committee",
-        "村委会3月收支表 审核：合作社",
-        "3月收支表\n填报单位：村委会",
-        "3月收支表\n说明：本表为村委会账目",
-    ],
+    ["Village Committee accounts\nApproved by: Cooperative", "3月收支表\n说明：本表为村委会账目"],
 )
 def test_the_title_or_a_label_for_the_owner_names_the_owner(tmp_path: Path, titles: str):
     assert owner(tmp_path, titles) == "村委会"

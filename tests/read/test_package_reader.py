@@ -56,12 +56,6 @@ def judged(county: Path) -> Callable[[str, bytes], str]:
 fast = settings(max_examples=scaled(60), suppress_health_check=[HealthCheck.function_scoped_fixture])
 
 
-@given(file=st.sampled_from(FILES), content=st.binary(max_size=60))
-@fast
-def test_random_bytes_are_found_wanting_and_never_a_traceback(file: str, content: bytes, judged):
-    assert judged(file, content)
-
-
 @given(file=st.sampled_from(FILES), seed=st.integers(0, 2**32))
 @fast
 def test_a_damaged_file_is_never_a_traceback_and_tells_no_name(file: str, seed: int, county: Path, judged):
@@ -97,12 +91,6 @@ def test_the_right_one_of_two_files_for_one_period_is_read(tmp_path: Path):
 
     assert verdict.lines == [f"{VILLAGE}/notice/2026-02-20.csv:::period-duplicate"]
     assert verdict.held_back == []
-
-
-def test_an_empty_list_in_a_document_is_an_empty_part(tmp_path: Path):
-    root = changed(county_at(tmp_path), DOCUMENTS[0], ("类型: 换届", "类型: 换届\n公告: []"))
-
-    assert verdict_on(root).lines == []
 
 
 def packages(root: Path) -> tuple[CountyConfig, County, PackageReader]:

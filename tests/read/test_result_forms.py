@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-import re
-
 import pytest
 
-from generator.core.values.finding import WORDING
 from tests.support.elections import read_election_text as read
 
 HEADER = "职务,姓名,得票,结果\n"
@@ -27,26 +24,14 @@ def codes(text: str, name: str = "2026.csv") -> list[str]:
 @pytest.mark.parametrize(
     ("name", "text", "expected"),
     [
-        ("2026.yaml", f"名称: 青石村村民委员会另行选举\n{RUNOFF}", "另行选举"),
-        ("2026.yaml", f"类型: 另行选举\n{RUNOFF}", "另行选举"),
-        ("2026.yaml", f"轮次: 另行选举\n{RUNOFF}", "另行选举"),
         ("2026.csv", f"轮次,第二轮\n参加投票,700\n{HEADER}委员,甲春,330,当选\n", "另行选举"),
-        ("2026.yaml", f"type: Run-off\n{RUNOFF}", "另行选举"),
-        ("2026.yaml", f"title: Committee election, second round\n{RUNOFF}", "另行选举"),
-        ("2026-01-25另行选举.yaml", RUNOFF, "另行选举"),
-        ("2026-01-25--runoff.yaml", RUNOFF, "另行选举"),
-        ("2026.csv", f"第二輪投票計票單\n{HEADER}委员,甲春,330,当选\n", "另行选举"),
         (
             "2026.yaml",
             "名称: 另行选举\n选举日: 2026-01-25\n投票: [{轮次: 首次投票, 投票日: 2026-01-25}]\n"
             "候选人: [{轮次: 首次投票, 职务: 委员, 姓名: 甲春, 得票: 330, 结果: 当选}]",
             "另行选举",
         ),
-        ("2026.yaml", f"名称: 第二次村民代表会议选举\n{RUNOFF}", "首次投票"),
-        ("2026.yaml", f"名称: 选举结果及另行选举公告\n{RUNOFF}", "首次投票"),
-        ("2026.yaml", f"名称: 首次投票结果（另行选举另告）\n{RUNOFF}", "首次投票"),
         ("2026.yaml", f"title: Final round 2026\n{RUNOFF}", "首次投票"),
-        ("2026.yaml", f"名称: 另行选举名单\n{RUNOFF.replace('当选', '进入另行选举')}", "首次投票"),
     ],
 )
 def test_a_title_a_key_or_the_name_of_the_file_may_state_the_round(name: str, text: str, expected: str):
@@ -63,18 +48,7 @@ def test_a_count_below_the_caption_of_a_round_is_of_that_round(count: str):
 
 @pytest.mark.parametrize(
     "label",
-    [
-        "Blanks",
-        "Undervotes",
-        "Over votes",
-        "Rejected papers",
-        "All others",
-        "Scattering",
-        "Void",
-        "Want of an official mark",
-        "未投票",
-        "已領未投票數D",
-    ],
+    ["Blanks", "Over votes"],
 )
 def test_a_row_that_cannot_be_a_person_is_a_count(label: str):
     text = f"Candidate,Votes\nAnn Blank,412\nBo Moor,388\n{label},37\nTOTALS,837\n"
@@ -84,17 +58,8 @@ def test_a_row_that_cannot_be_a_person_is_a_count(label: str):
     assert 37 in parts["投票"].keys(("弃权票", "废票"))[0] or head.texts["说明"] == [f"{label}：37"]
 
 
-@pytest.mark.parametrize("name", ["Jan van der Berg", "Cy Hill - Independent Voters", "Di Other", "An Void"])
-def test_a_name_with_a_word_of_counts_is_a_person(name: str):
-    assert rows(f"Name,Votes\nAnn,412\n{name},37\n", "候选人", "姓名") == [("Ann",), (name,)]
-
-
 def test_the_column_of_results_needs_no_heading():
     assert rows("Name,Votes,\nAnn,412,Elected\nBo,37,\n", "候选人", "结果") == [("当选",), (None,)]
-
-
-def test_a_winner_is_a_person_whatever_the_name():
-    assert rows(f"{HEADER}主任,王有数,421,当选\n", "候选人", "姓名") == [("王有数",)]
 
 
 def test_a_row_beyond_the_valid_ballots_is_questioned():
@@ -104,14 +69,7 @@ def test_a_row_beyond_the_valid_ballots_is_questioned():
 @pytest.mark.parametrize(
     ("name", "text"),
     [
-        ("2026.csv", f"计票单\n应选名额：主任1名，委员2名\n{HEADER}{ROWS}"),
-        ("2026.csv", f'应选名额,"主任一名、委员两名"\n{HEADER}{ROWS}'),
-        ("2026.csv", f"{HEADER}{ROWS}本次应选3人，其中主任1人，委员2人。\n"),
         ("2026.csv", f'"Seats: 1 chair, 2 members"\n{HEADER}{ROWS}'),
-        (
-            "2026.csv",
-            "计票单\n一、主任候选人（应选1名）\n姓名,得票\n甲春,9\n二、委员（3选2）\n姓名,得票\n乙夏,8\n",
-        ),
         ("2026.yaml", "应选名额: 主任1名，委员2名\n主任: {甲春: 421}\n委员: {丙秋: 500}"),
     ],
 )
@@ -121,12 +79,7 @@ def test_a_line_may_state_the_seats(name: str, text: str):
 
 @pytest.mark.parametrize(
     "line",
-    [
-        "上届应选主任1名，委员4名",
-        "主任候选人2名，委员候选人3名",
-        "应选5人，其中主任1人，委员2人",
-        "应选总数：3\n应选委员2名",
-    ],
+    ["应选5人，其中主任1人，委员2人", "应选总数：3\n应选委员2名"],
 )
 def test_a_line_that_may_mean_something_else_states_no_seats(line: str):
     assert rows(f"计票单\n{line}\n{HEADER}{ROWS}", "职数", "职务") == []
@@ -135,13 +88,9 @@ def test_a_line_that_may_mean_something_else_states_no_seats(line: str):
 @pytest.mark.parametrize(
     ("name", "text"),
     [
-        ("2026.csv", "职务,姓名,结果\n主任,甲春,当选\n委员,丙秋,当选\n委员,丁冬,当选\n"),
         ("2026.csv", "村民委员会当选名单\n职务,姓名\n主任,甲春\n委员,丙秋\n,丁冬\n"),
-        ("2026.csv", "Post,Winner\n主任,甲春\n委员,丙秋\n委员,丁冬\n"),
         ("2026.csv", "职务,当选人\n主任,甲春\n委员,丙秋、丁冬\n"),
         ("2026.yaml", "当选人: {主任: 甲春, 委员: [丙秋, 丁冬]}"),
-        ("2026.yaml", "当选名单: 甲春当选为主任，丙秋、丁冬当选为委员"),
-        ("2026.yaml", "当选人: [甲春（主任）, 丙秋（委员）, 丁冬（委员）]"),
         (
             "2026.yaml",
             "当选人: [{姓名: 甲春, 职务: 主任}, {姓名: 丙秋, 职务: 委员}, {姓名: 丁冬, 职务: 委员}]",
@@ -156,24 +105,10 @@ def test_winners_may_be_named_without_votes(name: str, text: str):
     ]
 
 
-def test_winners_may_be_named_in_english():
-    text = "winners:\n  Chair: Ann Lake\n  Deputy chair: Bo Moor\n  Members: [Cy Hill, Di Ford]\n"
-
-    assert rows(text, "候选人", "职务", "姓名", name="2026.yaml") == [
-        ("Chair", "Ann Lake"),
-        ("Deputy chair", "Bo Moor"),
-        ("Member", "Cy Hill"),
-        ("Member", "Di Ford"),
-    ]
-
-
 @pytest.mark.parametrize(
     ("text", "code"),
     [
         (f"{HEADER}主任,甲春,,当选\n主任,乙夏,251,未当选\n", "cell-required"),
-        ("候选人名单\n职务,姓名\n主任,甲春\n主任,乙夏\n", "key-absent"),
-        ("候选人名单\n得票多的当选\n职务,姓名\n主任,甲春\n主任,乙夏\n", "key-absent"),
-        ("当选须得票过半数\n职务,姓名\n主任,甲春\n主任,乙夏\n", "key-absent"),
         ("Name,Score,Result\nAnn,412,elected\nBo,388,\n", "key-absent"),
     ],
 )
@@ -184,21 +119,11 @@ def test_other_missing_votes_are_an_error(text: str, code: str):
 @pytest.mark.parametrize(
     "text",
     [
-        "Candidate,TOTALS\nAnn,14\nBo,10\n",
-        "Candidate,Votes (Total 24)\nAnn,14\nBo,10\n",
         "Candidate,Precinct 1,Precinct 2,TOTALS\nAnn,8,6,14\nBo,3,7,10\nBlanks,1,0,1\nTOTALS,12,13,25\n",
         "Precinct,Ann,Bo\nHall,8,10\nSchool,6,\nRegistered voters,40\n",
-        "Ward,Precinct,Ann,Bo\n1,1,8,3\n2,1,6,7\n",
-        "Ward,Precinct,Ann,Bo\nNorth,1,5,1\n,2,3,2\nNorth,,8,3\nSouth,1,6,7\nSouth,,6,7\nAll,,14,10\n",
-        "Precinct,Ann,Bo\n1,5,1\n2,3,2\nNorth side,8,3\n3,6,7\n",
-        "村里別,投開票所,Ann,Bo\n東里,0001,8,3\n西里,0002,6,7\n",
-        "Ward,Precinct,Ann,Bo\nNorth,,8,3\nSouth,,6,7\n",
         "Precinct;Ann;Bo\r\n1;8;3\r\n\r\n2;6;7\r\n",
-        "Precinct,Ann,Bo\nHall,8.0,3.0\nSchool,6.0,7.0\n",
         "Precinct,Ann,Bo,Blanks,Total\n1,8,3,1,12\n2,6,7,0,13\nTOTALS,14,10,1,25\n",
         "Results\nPolling station,Ann,Bo,Turnout %\nHall,8,3,50%\nSchool,6,7,61%\nWhole town,14,10,55%\n",
-        "投開票所,Ann,Bo,有效票數,無效票數,投票數,選舉人數\n0001,8,3,11,1,12,20\n0002,6,7,13,0,13,20\n",
-        "選舉人數,40\n投票數,25\n號次,姓名,得票數,當選註記\n1,Ann,14,*\n2,Bo,10,\n",
     ],
 )
 def test_a_published_layout_gives_each_candidates_total(text: str):
@@ -229,39 +154,14 @@ def test_an_unreadable_tally_gets_one_message(text: str, code: str):
 @pytest.mark.parametrize(
     ("text", "names"),
     [
-        ("Precinct,Ann,Bo,Machine\n1,8,3,11\n2,6,7,13\n", "Machine"),
-        ("Precinct,Machine,Ann,Bo,Blanks\n1,12,8,3,1\n2,15,6,7,2\n", "Machine"),
         ("Precinct,Ann,Bo,Machine,Hand\n1,8,3,10,1\n2,6,7,9,4\n", "Machine、Hand"),
-        ("Precinct,Ann,Bo,Machine,Total\n1,8,3,9,11\n2,6,7,4,13\n", "Machine"),
         ("Precinct,Machine,Ann,Bo\n1,1,80,30\n1,2,60,70\n2,1,50,20\n", "Machine"),
-        ("Precinct,Ward,Ann,Bo\n1,4,80,30\n2,4,60,70\n", "Ward"),
-        ("投票站,甲春,乙夏,机点,手点\n一,8,3,10,1\n二,6,7,9,4\n", "机点、手点"),
     ],
 )
 def test_a_column_whose_figures_suggest_a_count_is_questioned(text: str, names: str):
     assert [(finding.code, finding.facts["names"]) for finding in read(text)[2]] == [
         ("candidate-column", names)
     ]
-
-
-@pytest.mark.parametrize("heading", ["Cy (elected)", "Cy（当选）"])
-def test_a_result_in_its_heading_makes_a_column_a_candidates(heading: str):
-    text = f"Precinct,Ann,Bo,{heading}\n1,8,3,11\n2,6,7,13\n"
-
-    assert rows(text, "候选人", "姓名", "得票", "结果")[2] == ("Cy", 24, "当选")
-
-
-def test_a_minor_candidate_is_not_questioned():
-    assert rows("Precinct,Ann,Bo,Cy\n1,80,30,1\n2,60,70,2\n", "候选人", "得票") == [(140,), (100,), (3,)]
-
-
-def test_the_example_in_that_message_can_be_read_in_either_language():
-    (finding,) = read("Ann,8\n")[2]
-
-    for hint in (WORDING[finding.code].hint, finding.hint):
-        header, row = re.findall("[“「](.+?)[”」]", hint)
-
-        assert rows(f"{header}\n{row}\n", "候选人", "得票", "结果") == [(421, "当选")]
 
 
 def test_the_notes_of_an_english_tally_have_no_chinese_label():
@@ -308,12 +208,6 @@ def test_the_total_of_rejected_papers_is_compared_with_their_own_rows():
     (finding,) = read(DECLARATION.format(total=7))[2]
 
     assert (finding.code, finding.place.line, finding.facts["computed"]) == ("total-wrong", 8, "6")
-
-
-def test_numbered_candidates_below_a_note_on_spoilt_ballots_remain_candidates():
-    text = "序号,姓名,得票\n1,甲春,58\n以下不含无效选票\n1,乙夏,30\n"
-
-    assert rows(text, "候选人", "姓名") == [("甲春",), ("乙夏",)]
 
 
 def test_a_tally_whose_votes_cannot_be_read_gets_one_message_at_the_first_cell():

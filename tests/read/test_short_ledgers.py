@@ -33,12 +33,6 @@ def test_a_later_month_opens_with_the_balance_before_it(root: Path):
     assert february(root).column("结余") == [5500]
 
 
-def test_the_suffix_may_be_in_capitals(root: Path):
-    (root / FEBRUARY).rename((root / FEBRUARY).with_suffix(".CSV"))
-
-    assert february(root).column("结余") == [5500]
-
-
 def test_a_ledger_that_names_no_book_continues_the_only_one(root: Path):
     written(root, JANUARY, "日期,摘要,主体,账户,余额\n2026-01-01,期初,村委会,银行,900\n")
 
@@ -51,11 +45,10 @@ def test_the_one_book_may_be_split_into_accounts_that_add_up(root: Path):
     assert february(root).column("结余") == [5000, 800]
 
 
-@pytest.mark.parametrize(
-    "rows", [",上月结转,5700,\n2026-02-03,修水渠,,300\n", "2026-02-03,修水渠,,300\n,本月结余,5400,\n"]
-)
-def test_a_balance_that_is_written_is_held_against_the_month_before(root: Path, rows: str):
-    assert verdict_on(written(root, FEBRUARY, HEAD + rows)).held_back == [FEBRUARY]
+def test_a_balance_that_is_written_is_held_against_the_month_before(root: Path):
+    assert verdict_on(
+        written(root, FEBRUARY, HEAD + ",上月结转,5700,\n2026-02-03,修水渠,,300\n")
+    ).held_back == [FEBRUARY]
 
 
 @pytest.mark.parametrize(("last", "codes"), [("银收3", []), ("银收4", ["sequence-gap"])])

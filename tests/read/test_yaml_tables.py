@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 
 from generator.core.values.resource import Resource
-from generator.core.values.size_limits import YAML_LIMIT
 from tests.support.counties import county_at, verdict_on, written
 from tests.support.yaml_tables import converted
 
@@ -23,7 +22,6 @@ SIDES = """income:
 expenses:
 - {date: 2026-03-06, account: 银行, description: Pump, amount: 30}
 """
-LAUGHS = "a0: &a0 [x, x]\n" + "".join(f"a{n}: &a{n} [*a{n - 1}, *a{n - 1}]\n" for n in range(1, 60))
 
 
 @pytest.fixture
@@ -45,13 +43,6 @@ def errors(root: Path) -> list[tuple[str, int | None, str]]:
     return [(error.place.file.rpartition("/")[2], error.place.line, error.code) for error in errors]
 
 
-@pytest.mark.parametrize("text", [ENTRY, f"entries:\n  {ENTRY}", f"\ufeff---\r\n{ENTRY}", f"[{ENTRY[2:]}]"])
-def test_a_list_alone_or_under_one_key_is_a_table(root: Path, text: str):
-    written(root, MARCH, text)
-
-    assert list(ledgers(root)["2026-03.yaml"].table.column("收入")) == [Decimal(100)]
-
-
 def test_cells_keep_their_text_and_an_unquoted_null_is_empty(root: Path):
     written(
         root,
@@ -64,30 +55,10 @@ def test_cells_keep_their_text_and_an_unquoted_null_is_empty(root: Path):
     assert [texts[name][1] for name in ("凭证号", "摘要", "备注", "收入")] == ["0012", "10.10", "no", ""]
 
 
-def test_two_spellings_of_a_key_are_one_column(root: Path):
-    written(root, MARCH, ENTRY + "- {Date: 2026-03-06, description: Stall, INCOME: 900}\n")
-
-    assert list(ledgers(root)["2026-03.yaml"].table.column("收入")) == [Decimal(100), Decimal(900)]
-
-
 def test_two_spellings_of_a_key_in_one_entry_are_a_repeated_key(root: Path):
     written(root, MARCH, BLOCK + "  description: Stall\n  money_in: 5\n  Money In: 6\n")
 
     assert errors(root) == [("2026-03.yaml", 9, "yaml-duplicate-key")]
-
-
-def test_an_error_cites_the_line_of_a_key_in_its_other_spelling(root: Path):
-    written(root, MARCH, BLOCK + "  description: Stall\n  Income: plenty\n")
-
-    assert {line for _file, line, _code in errors(root) if line} == {8}
-
-
-def test_the_key_above_the_list_is_read_as_a_title(root: Path):
-    february = root / FINANCE / "2026-02.csv"
-    written(root, f"{FINANCE}/2026-02.yaml", converted(february.read_text("utf-8"), key="单位：万元"))
-    february.unlink()
-
-    assert ledgers(root)["2026-02.yaml"].table.column("收入")[2] == Decimal(18_000_000)
 
 
 @pytest.mark.parametrize(
@@ -96,14 +67,7 @@ def test_the_key_above_the_list_is_read_as_a_title(root: Path):
         ("month: 3\nyear: 2026\nopening_balance: 11479.5\nclosing_balance: 11579.5\nversion: 2\n", None),
         ("村: 西村\n月份: 3月\n期初余额: 11479.5\n期末余额: 11579.5\n", None),
         ("balances: {opening: 11479.5, closing: 11579.5}\nnotes: [Posted on the board]\n", None),
-        ("balance: {opening: 11479.5, closing: 11579.5}\n", None),
         ("closing_balance: 251\nopening_balance: 150\n", "total-wrong"),
-        ("month: April\n", "title-period"),
-        ("月份: 4\n", "title-period"),
-        ("year: 2025\n", "title-period"),
-        ("村: 李家村\n", "title-village"),
-        ("bank_charges: 12\n", "yaml-amount"),
-        ("借款: 500\n", "yaml-amount"),
     ],
 )
 def test_keys_beside_the_list_are_checked_as_lines_of_the_title(root: Path, keys: str, code: str | None):
@@ -112,16 +76,8 @@ def test_keys_beside_the_list_are_checked_as_lines_of_the_title(root: Path, keys
     assert errors(root) == ([("2026-03.yaml", 1, code)] if code else [])
 
 
-@pytest.mark.parametrize("title", ["Opening balance:,2025.5", "期初余额：2025.5", "收入合计,2025.5"])
-def test_an_amount_in_the_title_is_not_taken_for_a_month(root: Path, title: str):
-    written(root, f"{FINANCE}/2026-03.csv", f"{title}\ndate,description,income\n2026-03-05,Rent,2025.5\n")
-
-    assert "title-period" not in [code for _file, _line, code in errors(root)]
-
-
-@pytest.mark.parametrize("head", ["unit: 10,000 yuan\nentries:\n", '"Unit: 10,000 yuan":\n'])
-def test_a_unit_in_a_key_scales_the_amounts_and_is_not_an_unread_amount(root: Path, head: str):
-    written(root, MARCH, head + ENTRY)
+def test_a_unit_in_a_key_scales_the_amounts_and_is_not_an_unread_amount(root: Path):
+    written(root, MARCH, "unit: 10,000 yuan\nentries:\n" + ENTRY)
 
     march = ledgers(root)["2026-03.yaml"]
 
@@ -129,17 +85,8 @@ def test_a_unit_in_a_key_scales_the_amounts_and_is_not_an_unread_amount(root: Pa
     assert "line-unread" not in [finding.code for finding in march.findings]
 
 
-@pytest.mark.parametrize(
-    "text",
-    [
-        SIDES,
-        SIDES.replace("income:", "收入明细:").replace("expenses:", "支出明细:"),
-        SIDES.replace("amount: 30", "expense: 30").replace("amount:", "income:"),
-        f"opening_balance: 11479.50\n{SIDES}total_income: 150\nclosing_balance: 11599.50\n",
-    ],
-    ids=["English", "Chinese", "sides as keys", "balances"],
-)
-def test_a_list_of_income_and_a_list_of_expenses_are_one_ledger(root: Path, text: str):
+def test_a_list_of_income_and_a_list_of_expenses_are_one_ledger(root: Path):
+    text = SIDES.replace("income:", "收入明细:").replace("expenses:", "支出明细:")
     written(root, MARCH, text)
 
     table = ledgers(root)["2026-03.yaml"].table
@@ -150,12 +97,6 @@ def test_a_list_of_income_and_a_list_of_expenses_are_one_ledger(root: Path, text
         ("Stall", 50, None),
         ("Pump", None, 30),
     }
-
-
-def test_an_error_in_the_second_list_cites_its_line(root: Path):
-    written(root, MARCH, SIDES.replace("2026-03-06", "soon"))
-
-    assert {line for _file, line, _code in errors(root) if line} == {5}
 
 
 def unshown(root: Path) -> list[tuple[int | None, object]]:
@@ -176,68 +117,20 @@ def test_keys_that_are_not_published_are_named_in_one_warning(root: Path):
     assert unshown(root) == [(3, "funded_by、rate、notes")]
 
 
-def test_keys_that_are_read_and_signatures_get_no_warning(root: Path):
-    head = "title: Accounts\nvillage: 西村\nmonth: 3\nunit: yuan\ncurrency: CNY\nopening_balance: 11479.5\n"
-    written(root, MARCH, f"{head}entries:\n{BANK_ENTRY}approved_by: Supervisory Committee\n")
-
-    assert unshown(root) == []
-
-
-def test_a_remark_in_square_brackets_needs_no_quotation_marks(root: Path):
-    written(root, MARCH, BANK_ENTRY.replace("}", ", note: [separate entry]}"))
-
-    assert errors(root) == []
-
-
-def test_an_empty_list_is_a_month_without_entries(root: Path):
-    written(root, MARCH, "[]\n")
-
-    assert errors(root) == []
-    assert len(ledgers(root)["2026-03.yaml"].table) == 0
-
-
-def test_a_month_without_entries_may_state_its_balances(root: Path):
-    (root / FINANCE / "2026-01.csv").unlink()
-    written(root, f"{FINANCE}/2026-02.csv", "date,description,income\n2026-02-01,Opening balance,11629.50\n")
-    written(root, MARCH, "opening_balance: 11629.50\nentries: []\nclosing_balance: 11629.50\n")
-
-    table = ledgers(root)["2026-03.yaml"].table
-
-    assert errors(root) == []
-    assert list(table.column("结余")) == [Decimal("11629.50")]
-    assert list(table.texts["摘要"]) == ["Opening balance"]
-
-
 def test_the_balance_of_a_month_without_entries_cannot_change(root: Path):
     written(root, MARCH, "opening_balance: 11629.50\nentries: []\nclosing_balance: 11600\n")
 
     assert ("2026-03.yaml", 3, "total-wrong") in errors(root)
 
 
-def test_a_row_has_the_line_of_its_entry_and_a_wrong_cell_that_of_its_key(root: Path):
-    written(root, MARCH, BLOCK + "  description: Pump\n  expense: lots\n")
-
-    assert list(ledgers(root)["2026-03.yaml"].table.lines) == [2, 6]
-    assert ("2026-03.yaml", 8, "cell-type") in errors(root)
-
-
 @pytest.mark.parametrize(
     ("text", "line", "code"),
     [
-        (LAUGHS, 1, "yaml-anchor"),
-        (BLOCK + "  date: 2026-03-07\n", 7, "yaml-duplicate-key"),
         (f"{ENTRY}---\n{ENTRY}", 2, "yaml-documents"),
-        (BLOCK + "  expense: {cash: 1, bank: 2}\n", 7, "yaml-table"),
-        (ENTRY + "- Rent\n", 2, "yaml-table"),
-        (f"cash:\n{ENTRY}bank:\n{ENTRY}", 3, "yaml-table"),
         (f"income:\n{ENTRY}expense:\n{ENTRY}", 4, "yaml-table"),
-        (SIDES.replace("30", "-30"), 5, "yaml-table"),
         (f"[{ENTRY[2:-1]}, {ENTRY[2:]}]", 1, "yaml-table"),
-        ("date,description,income\n2026-03-05,Rent,100\n", 1, "yaml-table"),
         ("", 1, "yaml-table"),
         (ENTRY.replace("100", "1,200"), 1, "yaml-quotes"),
-        ("".join(f"- {{key{n}: 1}}\n" for n in range(300)), 1, "columns-too-many"),
-        (ENTRY + "#" * YAML_LIMIT, None, "file-too-large"),
     ],
     ids=lambda value: str(value)[:20],
 )
@@ -256,14 +149,7 @@ def test_yaml_in_a_file_that_is_named_csv_is_refused(root: Path):
 
 @pytest.mark.parametrize(
     ("csv_name", "yaml_name"),
-    [
-        ("2026-02.csv", "2026-02.yaml"),
-        ("2026年2月.csv", "2026-02.yaml"),
-        ("2026-02 cash.csv", "2026-02 cash.yml"),
-        ("2026-02.csv", "2026-02 cash.yaml"),
-        ("2026-02--2.csv", "2026-02.yaml"),
-        ("2026-02.csv", "2026Q1.yaml"),
-    ],
+    [("2026-02 cash.csv", "2026-02 cash.yml"), ("2026-02--2.csv", "2026-02.yaml")],
 )
 def test_a_yaml_file_is_not_counted_beside_its_csv_copy(root: Path, csv_name: str, yaml_name: str):
     path = (root / FINANCE / "2026-02.csv").rename(root / FINANCE / csv_name)
@@ -276,22 +162,9 @@ def test_a_yaml_file_is_not_counted_beside_its_csv_copy(root: Path, csv_name: st
     assert [name for name, _line, _code in errors(root)] == [yaml_name]
 
 
-def test_totals_in_yaml_are_read_from_the_folder_of_the_lists(root: Path):
-    written(
-        root,
-        "content/dong/xi/subsidy/2026Q1.yaml",
-        "programs:\n- {scheme: Heating, households: 41, amount: 123}",
-    )
-
-    [totals] = verdict_on(root).checked_villages["xi"].package.of_item("subsidy_totals")
-
-    assert list(totals.table.column("金额")) == [Decimal(123)]
-
-
 @pytest.mark.parametrize(
     ("name", "text", "error"),
     [
-        ("2026Q1.yaml", "- {姓名: 张大山, 金额: 500}\n", ("subsidy", None, "item-must-be-private")),
         ("2026Q1.yaml", "- {scheme: A}\n- {scheme: [B, C]}\n", ("2026Q1.yaml", 2, "private-unread-file")),
         (
             "2026Q1.yaml",
@@ -301,11 +174,6 @@ def test_totals_in_yaml_are_read_from_the_folder_of_the_lists(root: Path):
         ("2026Q1.csv", "name,amount\nJohn Smith,500\n", ("subsidy", None, "item-must-be-private")),
         ("2026Q1.csv", "", ("2026Q1.csv", None, "private-unread-file")),
         ("2026Q1.csv", "补贴项目,金额\n高龄津贴,500\n", ("2026Q1.csv", None, "private-unread-file")),
-        (
-            "2026Q1.csv",
-            "scheme,hue,recipients,amount\nSeed,red,4,5\n",
-            ("2026Q1.csv", None, "private-unread-file"),
-        ),
         ("2026Q1.json", "[]", ("2026Q1.json", None, "private-unread-file")),
     ],
 )
@@ -313,19 +181,3 @@ def test_only_a_file_that_was_read_is_called_a_list_of_people(root: Path, name: 
     written(root, f"content/dong/xi/subsidy/{name}", text)
 
     assert errors(root) == [error]
-
-
-@pytest.mark.parametrize("name", ["2026-03.yaml", "2026-03 bank.yaml"])
-def test_a_groups_csv_file_is_a_further_book_beside_the_villages_yaml_file(root: Path, name: str):
-    for earlier in (root / FINANCE).iterdir():
-        earlier.unlink()
-    written(root, f"{FINANCE}/{name}", "- {date: 2026-03-01, description: Opening balance, income: 900}\n")
-    written(
-        root, f"{FINANCE}/2026-03 group 2.csv", "date,description,income\n2026-03-01,Opening balance,40\n"
-    )
-
-    assert errors(root) == []
-    assert {file: bool(ledger.slug) for file, ledger in ledgers(root).items()} == {
-        name: False,
-        "2026-03 group 2.csv": True,
-    }

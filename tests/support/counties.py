@@ -59,6 +59,11 @@ def county_at(folder: Path, *overlays: Path) -> Path:
     """Return ``folder`` as a county root: the repository's promises, the base, the overlays over it."""
     for part in ("schemas", "site_config/profiles"):
         lay(chinese_sample() / part, folder / part)
+    return with_examples(folder, *overlays)
+
+
+def with_examples(folder: Path, *overlays: Path) -> Path:
+    """Return ``folder`` after writing the base and then the overlays into it."""
     for overlay in (BASE, *overlays):
         lay(overlay, folder, without=PROMISE)
     for mark in folder.rglob(f"*{GONE}"):

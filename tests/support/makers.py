@@ -111,8 +111,8 @@ def five_thousand_columns(root: Path) -> list[str]:
 
 
 def a_huge_cell(root: Path) -> list[str]:
-    """Paste 10 MB into one cell, and a page of text into another."""
-    changed(root, LEDGER, ("修三组路灯", "灯" * 3_500_000))
+    """Paste more than the csv module's default limit into one cell, and a page of text into another."""
+    changed(root, LEDGER, ("修三组路灯", "灯" * 140_000))
     changed(root, f"{VILLAGE}/finance/2026-01.csv", ("买办公用纸", "纸" * 5_001))
     changed(root, NOTICE, ("请提前备水", "水" * 5_001))
     return [

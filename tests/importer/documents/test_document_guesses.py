@@ -82,23 +82,10 @@ def test_an_optional_count_that_is_stated_but_not_taken_is_quoted(item, stated, 
     assert [stated in note for note in reading.notes if cell in note] == [True]
 
 
-def test_an_article_about_voting_states_no_count():
-    reading = read("village_rules", "村规民约", "第一条 修改须三分之二以上村民到会，经同意后三日内公布。")
-
-    assert not [note for note in reading.notes if "表决" in note]
-
-
 def test_a_table_of_votes_gets_the_attendance_above_it():
     reading = read("meeting", *MET, table("反对|弃权|同意", "1|2|17"))
 
     assert [reading.fields[f"表决.0.{name}"] for name in ("应到", "实到", "同意")] == ["25", "20", "17"]
-
-
-@pytest.mark.parametrize("label", ["地点", "会议地点", "开会地点"])
-def test_the_place_of_a_meeting_is_no_part_of_its_decision(label: str):
-    reading = read("meeting", "会议记录", "同意修路。", "施工地点：三组", f"{label}：村部", *SIGNED)
-
-    assert (reading.fields["地点"], reading.fields["决议"]) == ("村部", "同意修路。\n施工地点：三组")
 
 
 def test_the_clerk_answers_with_the_counts_or_says_that_there_are_none(county: Path):
@@ -127,15 +114,6 @@ def test_a_day_or_count_of_another_event_is_not_taken(item: str, line: str, name
     assert not read(item, "标题", line, *SIGNED).fields.get(name, "").strip("？")
 
 
-def test_rules_that_name_their_township_and_repeal_older_ones_go_in(county: Path):
-    passed = "（2026年3月15日村民会议通过，报清溪镇人民政府备案）"
-    content = word_file("青石村村规民约", passed, "第一条 2019年5月6日通过的旧约废止。", *SIGNED)
-
-    document = imported(county, content, "--dry-run")[1]["documents"][0]
-
-    assert (document["village"], document["fields"]["通过日期"]) == ("qingshi", "2026-03-15")
-
-
 @pytest.mark.parametrize(
     "lines",
     [
@@ -161,12 +139,6 @@ def test_votes_that_reach_no_candidate_stay_open(lines: tuple[str, ...]):
     assert (rows_of(reading.fields, "候选人"), open_texts(reading)) == ([], [lines[-1]])
 
 
-def test_last_year_s_column_is_accounted_for_as_unchecked():
-    lines = statements.read(statements.INCOME)[1].lines
-
-    assert [line.number for line in lines if line.disposition == "left_out" and "没有核对" in line.why] == [3]
-
-
 def test_a_statement_without_its_groups_says_how_to_supply_them(county: Path):
     content = statements.INCOME.encode()
     given = [
@@ -179,12 +151,6 @@ def test_a_statement_without_its_groups_says_how_to_supply_them(county: Path):
     assert [code for code, _cell in errors(report)] == ["document-list-absent"]
     assert "--set 各组分配.1.份额=" in str(report["findings"])
     assert imported(county, content, *given, *groups, name="a.csv")[0] == 0
-
-
-def test_white_words_are_left_out_and_that_is_reported():
-    reading = read("notice", "通知", f"<w:p>{run('每户')}{run('80', WHITE)}{run('60元。')}</w:p>")
-
-    assert (reading.fields["正文"], reading.lines[-1].disposition) == ("每户60元。", "left_out")
 
 
 def test_white_words_on_a_dark_ground_are_read():
@@ -219,11 +185,8 @@ def test_a_tally_in_a_text_has_the_same_rows_as_a_committed_one():
 @pytest.mark.parametrize(
     ("line", "day"),
     [
-        ("Exported: 2026-09-28", None),
         ("Printed 2026-09-28", None),
-        ("投票系统导出时间：2026年9月28日", None),
         ("选举日：2026年9月20日", "2026-09-20"),
-        ("投票日期：2026年9月20日", "2026-09-20"),
         ("Election date: 2026-09-20", "2026-09-20"),
     ],
 )

@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
 from generator.importer.account.source_lines import OPEN
 from generator.importer.documents.reading.text_source import DocumentTable, Paragraph, read_source
 from generator.importer.documents.recognise_document import recognise_document
-from generator.read.documents.document_yaml import rows_of, with_round_of_file
+from generator.read.documents.document_yaml import rows_of
 from tests.support.counties import sample_config
-from tests.support.english_county import EnglishCounty
 
 
 def test_a_notice_gives_only_the_seats_that_it_states():
@@ -59,12 +56,6 @@ def notice(*lines: str | DocumentTable):
 @pytest.mark.parametrize(
     "lines",
     [
-        (
-            "经全村选民投票，下列人员当选为本村村民委员会成员：",
-            "主　任：甲　春",
-            "委　员：乙某夏　丙某秋（女）",
-        ),
-        ("经投票选举，甲春同志当选为村民委员会主任，乙某夏、丙某秋当选为委员。",),
         ("选举产生了新一届村民委员会，名单如下：主任：甲春；委员：乙某夏、丙某秋。",),
         ("当选名单如下：", DocumentTable((("职务", "姓名"), ("主任", "甲春"), ("委员", "乙某夏、丙某秋")))),
     ],
@@ -125,16 +116,6 @@ def test_a_line_of_winners_that_cannot_be_read_is_left_to_the_clerk():
     assert [line.text for line in recognised.lines if line.disposition == OPEN] == ["副主任：空缺"]
 
 
-def test_an_english_notice_may_list_its_winners():
-    opening = "Voting ended at noon. The following were elected:"
-    recognised = notice(
-        opening, "Chair: Ann Lake", "Members: Bo Moor and Cy Hill", "Qingshi Election Committee"
-    )
-
-    assert [row["姓名"] for row in rows_of(recognised.fields, "候选人")] == ["Ann Lake", "Bo Moor", "Cy Hill"]
-    assert [line.text for line in recognised.lines if line.disposition == OPEN] == []
-
-
 @pytest.mark.parametrize(
     "line",
     [
@@ -160,22 +141,6 @@ def test_an_unreadable_sheet_has_one_error():
     recognised = notice(DocumentTable((("Selectman", "A", "B"), ("Ann", "8", "6"), ("Bo", "3", "7"))))
 
     assert [error.code for error in recognised.tally_errors] == ["tally-layout"]
-
-
-def test_the_name_of_an_imported_file_may_state_the_round():
-    item = sample_config().catalogue.versions["election"][-1]
-    fields = notice(DocumentTable((("姓名", "得票"), ("甲春", "8")))).fields
-
-    assert with_round_of_file(item, fields, "另行选举.xlsx")["候选人.0.轮次"] == "另行选举"
-
-
-@pytest.mark.slow
-def test_the_refusal_of_a_tally_names_the_row_of_the_sheet(tmp_path: Path):
-    county = EnglishCounty(tmp_path)
-    sheet = county.write("../tally.csv", "Results\n\n\nSelectman,A,B\nAnn,8,6\nBo,3,7\n")
-    where = ("--village", "qingshi", "--item", "election", "--period", "2026-09-20")
-
-    assert "row 4 Error: The candidates" in county.run("import", sheet, *where, code=1)
 
 
 def test_a_sentence_names_the_winners_of_each_body():

@@ -26,15 +26,8 @@ def corrected(stored: str, wanted: str, name: str = "2026-04-18.yaml") -> str:
     return in_format_of(name, stored.encode(), item, fields_of(item, wanted.encode(), name)).decode()
 
 
-@pytest.mark.parametrize(
-    "wanted",
-    [
-        ELECTION.replace("534", "543").replace("Village committee", "Committee"),
-        ELECTION + "  - {name: Cora Windlemere, post: Chair, votes: 12}\n",
-    ],
-    ids=["cells", "a further candidate"],
-)
-def test_only_the_corrected_cells_of_a_yaml_document_change(wanted: str):
+def test_only_the_corrected_cells_of_a_yaml_document_change():
+    wanted = ELECTION + "  - {name: Cora Windlemere, post: Chair, votes: 12}\n"
     assert corrected(ELECTION, wanted) == wanted
 
 

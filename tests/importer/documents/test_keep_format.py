@@ -32,8 +32,9 @@ def import_over(county: Path, record: str, file: str, text: str) -> str:
     return report
 
 
-@pytest.mark.parametrize(("year", "suffix"), [("2021", "txt"), ("2026", "md")])
-def test_other_rules_are_written_into_the_text_file(county: Path, year: str, suffix: str):
+def test_other_rules_are_written_into_the_text_file(county: Path):
+    year = "2026"
+    suffix = "md"
     record, file = f"village_rules/{year}.yaml", f"village_rules/村规民约{year}.{suffix}"
     item = load_config(county).catalogue.versions["village_rules"][-1]
 

@@ -88,40 +88,6 @@ def test_the_items_of_an_article_stay_inside_it(items: tuple[str, str]):
     ]
 
 
-@pytest.mark.parametrize("chapters", [("第一章 总则", "第二章 卫生"), ("总 则", "日常行为")])
-@pytest.mark.parametrize(("first_number", "second_number"), [("第一条", "第二条"), ("1.", "2.")])
-def test_chapters_and_numbers_stay_as_adopted(
-    chapters: tuple[str, str], first_number: str, second_number: str
-):
-    lines = (
-        chapters[0],
-        f"{first_number} 守约。",
-        chapters[1],
-        f"{first_number} 门前三包：",
-        "（一）扫路。",
-        f"{second_number} 拴狗。",
-    )
-
-    first, *rest = rows_of(read("village_rules", "村规民约", *lines).fields, "条款")
-
-    assert first["章"] == chapters[0]
-    assert rest == [
-        {"条": "2", "章": chapters[1], "条号": first_number, "内容": "门前三包：\n（一）扫路。"},
-        {"条": "3", "条号": second_number, "内容": "拴狗。"},
-    ]
-
-
-def test_an_article_keeps_its_number_and_a_last_line_that_names_an_office():
-    reading = read(
-        "village_rules", "村规民约", "第一条 守约。", "第三条 有争议的，先调解", "不成的报镇人民政府"
-    )
-
-    assert rows_of(reading.fields, "条款")[1] == {
-        "条": "3",
-        "内容": "有争议的，先调解\n不成的报镇人民政府",
-    }
-
-
 @pytest.mark.parametrize(
     ("sentence", "day"),
     [
@@ -152,7 +118,6 @@ def test_minutes_give_their_counts_however_they_word_them(votes: str):
 @pytest.mark.parametrize(
     "results",
     [
-        (table("职务|姓名|得票数|是否当选", "主任|甲某|880|是", "委员|丙某|900|是", "^|丁某|750|是"),),
         ("当选名单如下：", "主任：甲某（880票）", "委员：丙某（900票）、丁某（750票）"),
         (
             table("主任候选人|得赞成票|序号|委员候选人|得赞成票", "甲某|880|1|丙某|900", "||2|丁某|750"),

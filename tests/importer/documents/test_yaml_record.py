@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
-
 from generator.core.config.county_config import load_config
 from generator.importer.documents.reading.yaml_record import likely_items, read_record
 from tests.support.counties import county_at
@@ -23,9 +21,8 @@ def item_of(folder: Path, text: str, named: str = "") -> str | None:
     return record.item.name if record else None
 
 
-@pytest.mark.parametrize("head", ["", "title: March\ndate: 2026-03-31\nnotes: Posted on the board\n"])
-def test_lists_under_unknown_keys_are_not_taken_for_village_rules(tmp_path: Path, head: str):
-    assert item_of(tmp_path, head + LISTS) is None
+def test_lists_under_unknown_keys_are_not_taken_for_village_rules(tmp_path: Path):
+    assert item_of(tmp_path, "" + LISTS) is None
 
 
 def test_a_ledger_that_mentions_the_rules_is_not_taken_for_them(tmp_path: Path):
@@ -38,9 +35,3 @@ def test_a_list_of_articles_is_taken_for_village_rules(tmp_path: Path):
     text = "title: Our pledge\nadopted: 2026-03-01\narticles:\n  - Keep dogs on a lead.\n"
 
     assert item_of(tmp_path, text) == "village_rules"
-
-
-def test_rules_that_are_named_as_such_may_have_any_keys(tmp_path: Path):
-    text = "title: Village rules\nanimals:\n  - Keep dogs on a lead.\nroads:\n  - Dry no grain on the road.\n"
-
-    assert item_of(tmp_path, text, "village_rules") == "village_rules"

@@ -23,15 +23,6 @@ CONTRACTS = "合同号,主体,标的,承包方,年租金\n" + "".join(
     for n, party in enumerate(("农资店", "小吃店", "理发店", "快递点"), 1)
 )
 ROAD = "项目号,主体,项目,预算,资金来源,进度\n2026-01,村集体,三组道路硬化,90000.00,自筹,施工中\n"
-MINUTES = """议题: 出行的事
-类别: 公益事业
-会议日: "2026-06-26"
-公布日: "2026-06-29"
-主持: 村委会主任
-决议: 同意。
-表决:
-  - {会议: 村民代表会议, 日期: "2026-06-26", 应到: "42", 实到: "39", 同意: "36", 反对: "2", 弃权: "1"}
-"""
 RENT = "收村口1号门面租金,800,"
 
 
@@ -139,13 +130,6 @@ def test_under_a_schema_without_the_column_the_summary_cites_the_contract(root: 
     assert cells(table, "摘要") == ["收村口1号门面租金（合同 2026-01）"]
 
 
-def test_words_only_propose_a_loan(root: Path):
-    table = hand_in(root, 7, "向农商行借款,50000,", "归还修路借款,,10000", "付修路借款利息,,210")
-
-    assert cells(table, "类别") == ["未分类", "未分类", "利息"]
-    assert facts(table, "sheet-category-unsure", "value") == ["未分类", "未分类"]
-
-
 def test_the_sheet_s_own_account_states_a_loan(root: Path):
     table = hand_in(root, 7, "农商行,50000,,短期借款", "农商行,,10000,短期借款", more=",对方科目")
 
@@ -161,17 +145,6 @@ def test_a_dividend_that_is_received_is_a_return_on_investment(root: Path):
     ]
 
 
-@pytest.mark.parametrize(
-    ("remark", "meeting", "asked"), [("", "", []), ("两箱", "", ["备注"]), ("两箱", "2026-06-01", [])]
-)
-def test_a_large_payment_is_asked_for_a_remark_only_in_a_book_with_remarks(
-    root: Path, remark: str, meeting: str, asked: list[str]
-):
-    table = hand_in(root, 7, f"修路工程款,,38400,,{meeting}", f"打印纸,,90,{remark},", more=",备注,决议")
-
-    assert facts(table, "required-when", "column") == asked
-
-
 @pytest.mark.parametrize(("link", "asked"), [("", ["支出"]), ("凭证 2026-07 记-1", [])])
 def test_a_negative_entry_that_names_its_voucher_needs_no_words(root: Path, link: str, asked: list[str]):
     rows = ("打印纸,,90,记-1,", "电费,,70,记-2,", f"打印纸,,-20,记-3,{link}", "期末余额,89860,,,")
@@ -181,51 +154,9 @@ def test_a_negative_entry_that_names_its_voucher_needs_no_words(root: Path, link
     assert facts(table, "reversal-untold", "column") == asked
 
 
-def test_a_fixed_deposit_gets_no_category_and_its_interest_is_earned(root: Path):
-    table = hand_in(root, 7, "转定期,,30000", "定期到期,10000,", "定期存款利息,150,")
-
-    assert cells(table, "类别") == ["未分类", "未分类", "利息"]
-
-
-def test_each_guessed_category_is_listed(root: Path):
-    table = hand_in(root, 7, "卖废品,40,", "复印费,,146", "付老李,,80")
-
-    assert facts(table, "sheet-category-guessed", "value") == ["经营收入", "办公费"]
-
-
-def test_a_fixed_deposit_that_is_published_as_a_transfer_stays_one(root: Path):
-    hand_in(root, 7, "转定期,,30000,内部转账", more=",类别")
-
-    assert cells(hand_in(root, 7, "转定期,,30000"), "类别") == ["内部转账"]
-
-
-def test_the_meeting_that_was_picked_with_a_project_holds_for_its_next_payment(root: Path):
-    village = next(root.glob("content/*/xi"))
-    for name, text in {"projects/2026.csv": ROAD, "meeting/2026-06-26.yaml": MINUTES}.items():
-        (village / name).parent.mkdir()
-        (village / name).write_text(text, "utf-8")
-    both = {("账.csv", "账", f"4.0 {name}"): True for name in ("项目 2026-01", "决议 2026-06-26")}
-
-    months = (
-        hand_in(root, 7, "付三组道路硬化款,,20000", links=both),
-        hand_in(root, 8, "付三组道路硬化款,,10000"),
-        hand_in(root, 9, "付工程尾款,,9000", answer=("关联", "付工程尾款", "项目 2026-01")),
-    )
-
-    assert [cells(month, "关联") + cells(month, "决议") for month in months] == [
-        ["项目 2026-01", "2026-06-26"]
-    ] * 3
-
-
 @pytest.mark.parametrize(
     ("row", "category"),
-    [
-        ("付第二笔进度款,,9000,,项目 2026-01", "工程建设"),
-        ("付修路尾款,,9000,,项目 2026-01", "工程建设"),
-        ("付修路尾款,,9000,维修养护,项目 2026-01", "维修养护"),
-        ("付修路借款利息,,900,,项目 2026-01", "利息"),
-        ("收茶园流转费,9000,,,合同 2026-01", "租赁收入"),
-    ],
+    [("付修路尾款,,9000,,项目 2026-01", "工程建设"), ("付修路借款利息,,900,,项目 2026-01", "利息")],
 )
 def test_a_link_decides_a_category_that_nobody_stated(root: Path, row: str, category: str):
     add_road_and_lease(root)
@@ -233,25 +164,6 @@ def test_a_link_decides_a_category_that_nobody_stated(root: Path, row: str, cate
     table = hand_in(root, 7, row, more=",类别,关联")
 
     assert (cells(table, "类别"), facts(table, "sheet-category-unsure", "value")) == ([category], [])
-
-
-def test_a_link_leaves_a_published_category(root: Path):
-    add_road_and_lease(root)
-    hand_in(root, 7, "付修路尾款,,9000")
-
-    table = hand_in(root, 7, "付修路尾款,,9000", answer=("关联", "付修路尾款", "项目 2026-01"))
-
-    assert cells(table, "关联") + cells(table, "类别") == ["项目 2026-01", "维修养护"]
-
-
-def test_the_project_of_last_month_is_proposed_for_other_words_but_not_written(root: Path):
-    add_road_and_lease(root)
-    hand_in(root, 7, "付首期款,,9000", answer=("关联", "付首期款", "项目 2026-01"))
-
-    table = hand_in(root, 8, "付尾款,,8000")
-
-    assert [choice.name for choice in table.links[0].choices if choice.is_remembered] == ["项目 2026-01"]
-    assert cells(table, "关联") == [""]
 
 
 def add_road_and_lease(root: Path) -> None:

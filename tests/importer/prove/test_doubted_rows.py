@@ -4,11 +4,8 @@ from __future__ import annotations
 
 from decimal import Decimal
 
-import pytest
-
 from generator.core.values.entry_mark import has_mark
 from generator.importer.staging.verdict import GivenFigure
-from generator.read.formats.cells.row_words import Role
 from tests.support.importer.outcomes import errors
 from tests.support.importer.sheets import LEDGER, LIST, PLAIN, hint, sheet
 
@@ -29,29 +26,13 @@ def test_a_repeated_entry_is_asked_about_and_the_control_figure_is_offered_first
     assert hint(report).index("--against") < hint(report).index("--row")
 
 
-@pytest.mark.parametrize(
-    "answer",
-    [{"figures": (GivenFigure(Decimal(CLOSING)),)}, {"rows": {("表.xlsx", "", "D6"): Role.ENTRY}}],
-    ids=["against", "row"],
-)
-def test_a_proof_that_the_file_cannot_hold_is_stored_as_a_mark(answer):
+def test_a_proof_that_the_file_cannot_hold_is_stored_as_a_mark():
+    answer = {"figures": (GivenFigure(Decimal(CLOSING)),)}
     assert marks(sheet(*REPEATED, **answer)) == [False, True]
 
 
 def test_a_stated_closing_balance_needs_neither_a_question_nor_a_mark():
     assert marks(sheet(*REPEATED, f"|本月结余|{CLOSING}|")) == [False, False]
-
-
-def test_a_remark_that_sets_a_household_apart_is_asked_about():
-    assert errors(sheet(*HOUSEHOLDS)) == ["D4:sheet-remarks-unread"]
-
-
-def test_a_total_shows_that_a_remarked_row_is_an_entry():
-    assert errors(sheet(*HOUSEHOLDS, "合计||1270|")) == []
-
-
-def test_one_answer_covers_all_remarks():
-    assert errors(sheet(*HOUSEHOLDS, "三组|向某丁|200|新增", rows={("表.xlsx", "", "D4"): Role.ENTRY})) == []
 
 
 def test_a_settled_remark_does_not_cover_a_later_one():

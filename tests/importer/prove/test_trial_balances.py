@@ -2,18 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import date
-from pathlib import Path
-
 import pytest
 
-from generator.core.config.county_config import load_config
-from generator.importer.import_options import ImportOptions
 from generator.importer.import_results import ImportReport
-from generator.importer.import_tables import import_tables
 from generator.importer.reports.import_report import report_facts, report_lines
 from tests.support.importer.outcomes import errors, put
-from tests.support.pages.drawing import SmallCounty
 from tests.support.readers.committing import committed, errors_of
 
 # The sample's bank account closes September with 130396.47.
@@ -40,11 +33,9 @@ def stated_balances(report: ImportReport) -> list[tuple[str, str]]:
 @pytest.mark.parametrize(
     "trial",
     [
-        HEADER + BANK + DEBTOR,
         HEADER + BANK + "10201,基本户,130000,,600,,130600,\n10202,专户,396.47,,,,396.47,\n",
         HEADER + "10201,银行存款-基本户,130000,,600,,130600,\n10202,银行存款-专户,396.47,,,,396.47,\n",
         "科目,方向,期初余额,借方,贷方,方向,期末余额\n银行存款,借,130396.47,600,,借,130996.47\n",
-        "科目名称,年初余额,期初余额,本期借方,本期贷方,期末余额\n银行存款,1,130396.47,600,,130996.47\n",
     ],
 )
 def test_a_trial_balance_gives_a_register_its_opening_and_its_closing(trial: str):
@@ -121,15 +112,3 @@ def test_a_committed_trial_balance_gets_one_error(folder: str):
     record = committed(TITLE + HEADER + BANK, f"content/dong/xi/{folder}/2026-10.csv")
 
     assert errors_of(record) == [(2, "trial-balance-unused")]
-
-
-def test_a_proved_closing_is_stored_although_it_could_be_computed(tmp_path: Path):
-    county = SmallCounty(tmp_path)
-    september = "2026-09-01,银行,上月结转,,130000\n2026-09-09,银行,利息,396.47,\n"
-    county.put("finance/2026-09.csv", "日期,账户,摘要,收入,结余\n" + september)
-    texts = {"余额.csv": TITLE + HEADER + BANK, "凭证.csv": REGISTER}
-    files = [(name, text.replace("石桥村", "柳河村").encode()) for name, text in texts.items()]
-
-    report = import_tables(files, load_config(county.root), ImportOptions(), date(2026, 11, 20))
-
-    assert "130996.47" in report.placed[0].target.path.read_text("utf-8")

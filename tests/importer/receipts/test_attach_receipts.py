@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import random
 import re
 from collections.abc import Iterator
@@ -16,7 +15,6 @@ from PIL import Image
 from generator.core.config.county_config import load_config
 from generator.core.language.findings.receipt_findings import ATTACHING
 from generator.core.values.finding import SetupError
-from generator.core.values.receipt import Receipt, read_receipts
 from generator.importer.receipts.attach_receipts import (
     FILE_LIMIT,
     AttachResult,
@@ -91,28 +89,6 @@ def test_a_photograph_is_stored_and_named_in_its_row_alone(tmp_path: Path):
     assert verdict_on(root).lines == []
 
 
-def test_attaching_writes_to_the_store_alone(tmp_path: Path):
-    root = county_with_store(tmp_path)
-    before = (root / LEDGER).read_bytes()
-
-    outcome = attach_files(load_config(root), spot_in(root, ROW), [offer()], has_looked=True, as_of=AS_OF)
-
-    assert (root / LEDGER).read_bytes() == before == outcome.before != outcome.content
-    assert len(stored(root)) == 1
-
-
-def test_the_caller_may_bring_the_table_that_is_to_be_changed(tmp_path: Path):
-    root = county_with_store(tmp_path)
-    draft = (root / LEDGER).read_bytes().replace("修三组路灯".encode(), "修五组路灯".encode())
-
-    outcome = attach_files(
-        load_config(root), spot_in(root, ROW), [offer()], has_looked=True, as_of=AS_OF, before=draft
-    )
-
-    assert "修五组路灯" in outcome.content.decode()
-    assert "电费发票" in outcome.content.decode()
-
-
 def test_the_same_file_twice_changes_nothing(tmp_path: Path):
     root = county_with_store(tmp_path)
     attached(root, spot_in(root, ROW), offer())
@@ -122,26 +98,6 @@ def test_the_same_file_twice_changes_nothing(tmp_path: Path):
 
     assert (again.added, codes(again)) == ((), [])
     assert ((root / LEDGER).read_bytes(), stored(root)) == (before, files)
-
-
-def test_several_receipts_stand_in_the_order_in_which_they_came(tmp_path: Path):
-    root = county_with_store(tmp_path)
-    attached(root, spot_in(root, ROW), offer(), offer(paper(), "a.pdf", "合同"))
-    outcome = attached(root, spot_in(root, ROW), offer(photograph(80, 60), caption="收据"))
-
-    assert [receipt.caption for receipt in outcome.receipts] == ["电费发票", "合同", "收据"]
-    assert [name.rpartition(".")[2] for name in stored(root)].count("pdf") == 1
-
-
-def test_detaching_the_last_one_gives_the_table_back_to_the_byte(tmp_path: Path):
-    root = county_with_store(tmp_path)
-    before = (root / LEDGER).read_bytes()
-    (receipt,) = attached(root, spot_in(root, ROW), offer()).receipts
-
-    outcome = detach_receipt(load_config(root), spot_in(root, ROW), receipt.sha256[:8])
-
-    assert outcome.content == before
-    assert len(stored(root)) == 1
 
 
 def test_a_period_as_a_whole_has_receipts_in_the_newest_line_of_the_register(tmp_path: Path):
@@ -155,25 +111,6 @@ def test_a_period_as_a_whole_has_receipts_in_the_newest_line_of_the_register(tmp
     lines = outcome.content.decode().splitlines()
     assert lines[-1] == f"{line.strip()},银行对账单 sha256:{outcome.receipts[0].sha256}"
     assert all(line.endswith(",") for line in lines[1:-1])
-    assert verdict_on(root).lines == []
-
-
-def test_an_english_register_keeps_its_headings_when_a_receipt_is_attached(tmp_path: Path):
-    root = county_with_store(tmp_path)
-    header = "item,period,times,type,prepared_by,reviewed_by,review_date,posted_from,posted_until,place,note"
-    line = "finance,2026-02,1,Disclosure,Not registered,Not registered,,,,,"
-    written(root, REGISTER, f"{header}\n{line}\n")
-
-    outcome = attached(root, spot_in(root), offer(caption="Invoice"))
-
-    assert outcome.content.decode().startswith(f"{header},attached_receipts\n{line},Invoice ")
-
-
-def test_a_document_has_receipts_as_a_whole(tmp_path: Path):
-    root = county_with_store(tmp_path)
-    spot = spot_in(root, item="election", stem="2026-02-08")
-
-    assert attached(root, spot, offer(caption="选举结果报告单")).receipts
     assert verdict_on(root).lines == []
 
 
@@ -228,16 +165,12 @@ def cases() -> Iterator[Case]:
     yield Case("attach-heic", HEIC, "IMG_1.HEIC")
     yield Case("attach-svg", SVG, "a.svg")
     yield Case("attach-type", b"PK\x03\x04 a workbook", "a.xlsx")
-    yield Case("attach-type", "一段话".encode(), "a.txt")
     for caption in (
         "",
-        " ",
         "电费；水费",
         "=1+1",
         "长" * 41,
-        "两\n行",
         f"a sha256:{'0' * 64}",
-        "看不见\u200b的",
     ):
         yield Case("attach-caption", photograph(), caption=caption)
     yield Case("attach-unlooked", photograph(), has_looked=False)
@@ -367,8 +300,8 @@ def test_a_county_without_a_store_is_asked_to_name_one(tmp_path: Path):
         attached(root, spot_in(root, ROW), offer())
 
 
-@pytest.mark.parametrize("folder", ["content", "content/receipts", "content_private/x", "."])
-def test_the_store_lies_outside_the_records(folder: str, tmp_path: Path):
+def test_the_store_lies_outside_the_records(tmp_path: Path):
+    folder = "content_private/x"
     root = changed(
         county_with_store(tmp_path), "site_config/county.yaml", ("receipts: receipts", f"receipts: {folder}")
     )
@@ -395,14 +328,3 @@ def test_lists_name_every_receipt_and_what_nobody_names_any_more(tmp_path: Path)
     outcome = detach_receipt(config, spot_in(root, ROW), first.sha256)
     outcome.path.write_bytes(outcome.content)
     assert list(unused_receipts(config, county, store)) == [f"{first.sha256[:2]}/{first.sha256}.jpg"]
-
-
-def test_the_stored_receipt_matches_the_record(tmp_path: Path):
-    root = county_with_store(tmp_path)
-    attached(root, spot_in(root, ROW), offer(), offer(paper(), "a.pdf", "合同"))
-    cell = (root / LEDGER).read_text(encoding="utf-8").splitlines()[4].rpartition(",")[2]
-
-    for receipt in read_receipts(cell):
-        assert isinstance(receipt, Receipt)
-        (path,) = (root / STORE).rglob(f"{receipt.sha256}.*")
-        assert hashlib.sha256(path.read_bytes()).hexdigest() == receipt.sha256

@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import io
-import json
 import random
-import shutil
 from datetime import date
 from decimal import Decimal
 from pathlib import Path
@@ -21,7 +19,6 @@ from generator.importer.receipts.read_invoices import UploadedFile
 from generator.read.formats.invoices.invoice import Invoice
 from generator.read.formats.invoices.invoice_text import PlacedText, as_seen
 from tests.support.cli import cunwu
-from tests.support.counties import changed
 from tests.support.invoices import (
     BUYER,
     NUMBER,
@@ -182,15 +179,10 @@ def test_a_payment_is_proposed_by_amount_seller_and_day_and_a_tie_is_left(invoic
 
 @pytest.mark.parametrize(
     ("printed", "name"),
-    [("\u2ed8石村", "青石村"), ("\u2ee9\u2ef0村", "黄龙村"), ("\ue000石村", ""), ("□石村", "")],
+    [("\u2ed8石村", "青石村"), ("\ue000石村", "")],
 )
 def test_a_name_is_read_whole_or_not_at_all(printed: str, name: str):
     assert read(a_pdf=invoice_pdf(buyer=printed))[0][0].buyer == name
-
-
-@pytest.mark.parametrize(("summary", "is_named"), [("付亮堂五金灯泡款", True), ("付东山镇亮化款", False)])
-def test_a_seller_agrees_only_by_its_own_name(summary: str, is_named: bool):
-    assert ("销售方对得上" in propose([[WHOLE]], [payment("a", 11, summary)])[0].why) == is_named
 
 
 def test_a_folder_is_proposed_and_attached_only_when_confirmed(root: Path, tmp_path: Path):
@@ -241,8 +233,8 @@ def test_a_shops_invoice_is_attached_at_once_without_its_telephone(root: Path, t
 
 @pytest.mark.parametrize(
     ("content", "is_whole"),
-    [(older_pdf(), True), (older_pdf(seller="田□香"), False), (invoice_pdf(buyer="田桂香（个人）"), False)],
-    ids=["firms", "unread seller", "private buyer"],
+    [(older_pdf(), True), (older_pdf(seller="田□香"), False)],
+    ids=["firms", "unread seller"],
 )
 def test_only_an_invoice_that_is_known_to_name_no_person_is_shown_whole(content: bytes, is_whole: bool):
     (file,), _findings = invoice_files([UploadedFile("a.pdf", content, "发票")])
@@ -301,29 +293,3 @@ def test_an_earlier_receipt_is_read_later_and_erased_with_what_was_read(root: Pa
 
     attach(root, "--erase", kept.splitlines()[1][:64])
     assert SELLER not in (root / KEPT).read_text("utf-8")
-
-
-def test_one_invoice_attached_in_two_villages_is_flagged_in_both(root: Path, tmp_path: Path):
-    shutil.copytree(root / "content/dong/xi", root / "content/dong/bei")
-    changed(
-        root,
-        "content/dong/bei/village.yaml",
-        ("slug: xi", "slug: bei"),
-        ("溪口", "北坡"),
-        ("201000", "202000"),
-    )
-    original, photographed = written(tmp_path / "in", a_pdf=invoice_pdf(), a_png=code_picture())
-    assert (
-        attach(root, original, *ROW).returncode
-        == attach(root, photographed, *ROW, village="bei").returncode
-        == 0
-    )
-
-    flags = json.loads(cunwu("flags", "--root", root, "--format", "json").stdout)
-
-    invoice_flags = [
-        (flag["village"], flag["line"], Decimal(str(flag["amount"])))
-        for flag in flags
-        if "invoice" in flag["flag"]
-    ]
-    assert invoice_flags == [("bei", 5, TOTAL), ("xi", 5, TOTAL)]

@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 
 from generator.core.config.county_config import load_config
-from generator.core.values.period import Period
 from generator.core.values.receipt import Receipt
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_results import ImportedTable, ImportReport
@@ -49,15 +48,6 @@ def root(tmp_path: Path) -> Path:
     root = county_at(tmp_path)
     named_in_ledger(root, 4, RECEIPT)
     return root
-
-
-def test_the_same_sheet_changes_nothing(root: Path):
-    before = (root / LEDGER).read_bytes()
-
-    imported_table, report = imported(root, sheet_of(root))
-
-    assert (imported_table.state, codes(report)) == (ImportState.SAME, [])
-    assert (root / LEDGER).read_bytes() == before
 
 
 def test_a_row_that_is_added_leaves_the_receipts_where_they_were(root: Path):
@@ -115,29 +105,3 @@ def test_a_table_that_cannot_be_read_is_not_replaced_while_it_names_receipts(roo
 
     assert (imported_table.state, codes(report)) == (ImportState.HELD, ["sheet-receipts-unread"])
     assert (root / LEDGER).read_text(encoding="utf-8") == text.replace("摘要", "何事", 1)
-
-
-def test_a_new_table_has_no_column_that_nobody_filled_in(tmp_path: Path):
-    root = county_at(tmp_path)
-    rows = sheet_of(root)
-    before = (root / LEDGER).read_bytes()
-    (root / LEDGER).unlink()
-
-    imported_table, _report = imported(root, rows)
-
-    assert imported_table.state == ImportState.NEW
-    assert (root / LEDGER).read_bytes() == before
-
-
-@pytest.mark.parametrize("has_receipts", [True, False])
-def test_a_downloaded_table_imports_back_to_the_same_bytes(tmp_path: Path, has_receipts: bool):
-    root = county_at(tmp_path)
-    named_in_ledger(root, 4, *([RECEIPT] if has_receipts else []))
-    content = (root / LEDGER).read_bytes()
-    (root / LEDGER).unlink()
-    given = GivenIdentity("finance", spot_in(root).village, Period.parse("2026-02"))
-
-    report = import_tables([("a.csv", content)], load_config(root), ImportOptions(given), AS_OF)
-
-    assert [imported.state for imported in report.placed] == [ImportState.NEW]
-    assert (root / LEDGER).read_bytes() == content

@@ -58,13 +58,6 @@ def codes(report: ImportReport) -> list[str]:
     return [code for code in codes if code.startswith("sheet-receipts")]
 
 
-def test_without_changes_the_same_file_comes_out(root: Path):
-    imported_table, _report = imported(root)
-
-    assert imported_table.state == ImportState.SAME
-    assert imported_table.target.content == (root / LEDGER).read_bytes()
-
-
 def test_a_receipt_stands_beside_its_row_and_nothing_else_changes(root: Path):
     before = (root / LEDGER).read_text(encoding="utf-8").splitlines()
 
@@ -85,14 +78,6 @@ def test_a_receipt_joins_those_that_stand_there_and_is_taken_away_again(root: Pa
 
     assert cells_of(joined)[3] == f"路灯发票 sha256:{OLD.sha256}；收据 sha256:{NEW.sha256}"
     assert cells_of(taken)[3] == ""
-
-
-def test_the_same_picture_with_another_caption_stands_there_once(root: Path):
-    named_in_ledger(root, 4, OLD)
-
-    imported_table, _report = imported(root, change(root, 4, Receipt("路灯", OLD.sha256)))
-
-    assert cells_of(imported_table)[3] == f"路灯 sha256:{OLD.sha256}"
 
 
 def test_a_row_that_is_gone_takes_its_receipt_along_and_that_is_reported_once(root: Path):

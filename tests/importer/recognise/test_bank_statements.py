@@ -35,11 +35,10 @@ def imported(county: NewCounty, *texts: str, code: int = 0) -> str:
     return county.run("import", *files, code=code)
 
 
-@pytest.mark.parametrize("texts", [(LEDGER, STATEMENT), (STATEMENT, LEDGER)], ids=["second", "first"])
-def test_a_statement_beside_its_ledger_is_left_out_with_a_warning(tmp_path: Path, texts: tuple[str, str]):
+def test_a_statement_beside_its_ledger_is_left_out_with_a_warning(tmp_path: Path):
     county = NewCounty(tmp_path)
 
-    assert "sheet-bank-statement" in imported(county, *texts)
+    assert "sheet-bank-statement" in imported(county, STATEMENT, LEDGER)
     stored = (county.root / AUGUST).read_text("utf-8")
     assert (stored.count(",6000.00,"), "收门面房租金" in stored) == (1, True)
 

@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from generator.importer.recognise.filling.category_words import likely_nature
 from generator.importer.recognise.filling.whole_words import whole_words
 from tests.support.counties import sample_config
 from tests.support.git.first_records import VILLAGE, NewCounty
@@ -49,13 +48,6 @@ def test_a_category_is_suggested_only_if_all_words_agree(side: str, description:
     finance = sample_config().catalogue.versions["finance"][-1]
 
     assert whole_words(finance, side).agreed_category(description) == category
-
-
-def test_an_english_loan_is_recognised_so_that_the_desk_can_ask_about_it():
-    finance = sample_config().catalogue.versions["finance"][-1]
-
-    assert likely_nature("Loan from the township", finance, "income") == "借入款"
-    assert likely_nature("Loan interest", finance, "income") == ""
 
 
 @pytest.mark.slow

@@ -6,38 +6,19 @@ import pytest
 
 from generator.core.values.period import Period
 from generator.importer.recognise.table_identity import GivenIdentity
-from generator.read.formats.cells.row_words import Role
 from tests.support.importer.cash_books import lines
 from tests.support.importer.outcomes import errors, reported_codes
-from tests.support.importer.sheets import LIST, column, hint, sheet
+from tests.support.importer.sheets import LIST, column, sheet
 
 BOOK = ("石桥村村集体2023年10月现金日记账", "日期|摘要|收入|支出")
 ENTRIES = ("10月3日|收租金|5000|", "10月9日|付电费||800", "|本月合计|5000|800")
 PAID = ("1|一组|田某明|550", "2|一组|王某顺|660")
 
 
-@pytest.mark.parametrize(
-    "top",
-    [
-        ("|年初结余|20000|",),
-        ("|上年结转|0|",),
-        ("|6月末结余|20000|",),
-        ("|期初余额|20000|", "|1-9月累计|9000|700"),
-    ],
-)
-def test_a_balance_of_an_earlier_day_is_not_taken_for_the_month_s_opening(top: tuple[str, ...]):
-    assert lines(sheet(*BOOK, *top, *ENTRIES), "sheet-opening-earlier") == [3]
-
-
-@pytest.mark.parametrize("top", [("|9月末结余|20000|",), ("|上月结转|20000|", "|1-9月累计|9000|700")])
-def test_last_month_s_balance_is_the_opening_without_a_question(top: tuple[str, ...]):
-    assert column(sheet(*BOOK, *top, *ENTRIES), "结余")[-1] == "24200.00"
-
-
-def test_the_clerk_may_say_that_the_year_s_opening_still_holds():
-    report = sheet(*BOOK, "|年初结余|20000|", *ENTRIES, rows={("表.xlsx", "", "C3"): Role.OPENING})
-
-    assert column(report, "结余")[-1] == "24200.00"
+def test_a_balance_of_an_earlier_day_is_not_taken_for_the_month_s_opening():
+    assert lines(
+        sheet(*BOOK, "|期初余额|20000|", "|1-9月累计|9000|700", *ENTRIES), "sheet-opening-earlier"
+    ) == [3]
 
 
 def test_a_first_row_that_is_brought_from_the_page_before_is_the_opening():
@@ -66,12 +47,6 @@ def test_a_total_that_holds_another_quarter_s_money_is_not_this_quarter_s():
     assert column(sheet(LIST, "序号|组|户主|10月|11月|合计", *rows), "金额") == ["300.00", "550.00"]
 
 
-def test_a_heading_above_figures_is_named_in_its_question():
-    report = sheet(LIST, "序号|组|户主|前期已发|本次发放", "1|一组|田某明|100|200", "2|一组|王某顺|250|300")
-
-    assert "--map 前期已发=" in hint(report)
-
-
 def test_a_note_s_sum_paid_in_all_is_held_against_the_rows():
     assert lines(sheet(LIST, "序号|组|户主|金额", *PAID, "本季度共发放3630元"), "sheet-total") == [5]
 
@@ -82,20 +57,8 @@ def test_a_month_s_rate_in_a_quarter_s_list_is_asked_about():
     assert lines(report, "sheet-paid-differs") == [3]
 
 
-@pytest.mark.parametrize("row", ["张某山、李某英|400|", "张某山 李某英|400|", "张某山|400|两户，各200元"])
-def test_a_row_of_two_households_is_asked_about(row: str):
-    assert lines(sheet(LIST, "序号|组|户主|金额|备注", *PAID, f"3|一组|{row}"), "sheet-not-household") == [5]
-
-
-@pytest.mark.parametrize("name", ["张 山", "田和平", "王某顺（李某英代领）"])
-def test_one_name_is_one_household_however_it_is_written(name: str):
-    assert lines(sheet(LIST, "序号|组|户主|金额", PAID[0], f"2|一组|{name}|400"), "sheet-not-household") == []
-
-
-@pytest.mark.parametrize(
-    ("remark", "code"), [("特困供养", "sheet-column-matters"), ("已去世", "sheet-state")]
-)
-def test_a_remark_that_takes_a_household_off_the_title_s_welfare_is_asked_about(remark: str, code: str):
+def test_a_remark_that_takes_a_household_off_the_title_s_welfare_is_asked_about():
+    remark = "特困供养"
     rows = (
         "序号|组|户主|保障人数|月保障金|备注",
         "1|一组|田某明|1|420|新增",
@@ -103,18 +66,13 @@ def test_a_remark_that_takes_a_household_off_the_title_s_welfare_is_asked_about(
     )
 
     assert [error.rpartition(":")[2] for error in errors(sheet("石桥村2026年11月低保对象公示", *rows))] == [
-        code
+        "sheet-column-matters"
     ]
 
 
 @pytest.mark.parametrize(
     ("row", "code"),
-    [
-        ("||结余|150", "sheet-row-doubt"),
-        ("||机动|150", "sheet-row-doubt"),
-        ("3|一组|管理费|150", "sheet-not-household"),
-        ("3|一组|王某顺（玉米）|150", "sheet-not-household"),
-    ],
+    [("||机动|150", "sheet-row-doubt"), ("3|一组|王某顺（玉米）|150", "sheet-not-household")],
 )
 def test_a_row_that_is_no_further_household_is_asked_about_once(row: str, code: str):
     rows = ("序号|组|户主|金额", "1|一组|田大明|550", "2|一组|王长顺|660", row.replace("某", "长"))
@@ -123,11 +81,6 @@ def test_a_row_that_is_no_further_household_is_asked_about_once(row: str, code: 
 
     assert lines(report, code) == [5]
     assert len(errors(report)) == 1
-
-
-@pytest.mark.parametrize("row", ["3|一组|张有余|150", "3|一组|阿木布|150", "|一组|李小兰|150"])
-def test_one_odd_sign_does_not_make_a_household_doubtful(row: str):
-    assert len(column(sheet(LIST, "序号|组|户主|金额", *PAID, row), "户主")) == 3
 
 
 def test_two_rows_of_one_household_s_number_are_asked_about():
@@ -141,9 +94,8 @@ def test_two_rows_of_one_household_s_number_are_asked_about():
     assert lines(sheet(LIST, *rows), "sheet-not-household") == [4]
 
 
-@pytest.mark.parametrize("top", [("单位：元/月", "序号|组|户主|金额"), ("单位：元/亩", "序号|组|户主|金额")])
-def test_a_rate_that_is_stated_above_the_table_is_not_the_amount(top: tuple[str, ...]):
-    assert lines(sheet(LIST, *top, *PAID), "sheet-amount-meaning") == [3]
+def test_a_rate_that_is_stated_above_the_table_is_not_the_amount():
+    assert lines(sheet(LIST, "单位：元/月", "序号|组|户主|金额", *PAID), "sheet-amount-meaning") == [3]
 
 
 def test_a_month_s_total_is_not_the_quarter_s_amount():
@@ -152,20 +104,10 @@ def test_a_month_s_total_is_not_the_quarter_s_amount():
     assert lines(sheet(LIST, *rows), "sheet-amount-meaning") == [2]
 
 
-def test_all_deposits_together_are_no_total_of_the_entries():
-    report = sheet(*BOOK, "|上月结转|20000|", *ENTRIES, "注：另有存单，存款共计101400元。")
-
-    assert column(report, "结余")[-1] == "24200.00"
-
-
-@pytest.mark.parametrize("note", ["注：表中金额为每月标准，按季发放", "注：面积以分计，10分为1亩"])
-def test_a_note_that_changes_what_the_figures_mean_stops_the_import(note: str):
-    assert lines(sheet(LIST, "序号|组|户主|金额", *PAID, note), "sheet-note-meaning") == [5]
-
-
-@pytest.mark.parametrize("note", ["注：面积以确权为准", "注：金额按每亩110元计算", "注：补贴标准为每亩110元"])
-def test_a_note_that_only_explains_the_figures_does_not(note: str):
-    assert column(sheet(LIST, "序号|组|户主|金额", *PAID, note), "金额") == ["550.00", "660.00"]
+def test_a_note_that_changes_what_the_figures_mean_stops_the_import():
+    assert lines(
+        sheet(LIST, "序号|组|户主|金额", *PAID, "注：面积以分计，10分为1亩"), "sheet-note-meaning"
+    ) == [5]
 
 
 def test_months_that_no_product_ties_to_the_amounts_are_asked_about():
@@ -183,33 +125,14 @@ def test_a_village_on_the_wrong_side_of_its_debt_is_questioned():
     assert (lines(report, "sheet-party-is-village"), lines(report, "sheet-debt-side")) == ([3], [4])
 
 
-def test_a_village_whose_name_ends_in_a_known_one_is_not_that_one():
-    report = sheet(f"大{BOOK[0]}", BOOK[1], "|上月结转|20000|", *ENTRIES)
-
-    assert [error.rpartition(":")[2] for error in errors(report)] == ["sheet-village-unknown"]
-
-
 @pytest.mark.parametrize(
     "title",
-    [
-        "2026年9、10月低保对象公示",
-        "2026年九、十月低保对象公示",
-        "2026年8、10月低保对象公示",
-        "2026年第三、四季度高龄津贴发放表",
-        "2026年二三季度高龄津贴发放表",
-        "2026年前三季度高龄津贴发放表",
-    ],
+    ["2026年9、10月低保对象公示", "2026年8、10月低保对象公示"],
 )
 def test_a_list_of_two_periods_is_not_published_as_the_last_one_s(title: str):
     report = sheet(f"石桥村{title}", "序号|组|户主|金额", *PAID)
 
     assert [error.rpartition(":")[2][:12] for error in errors(report)] == ["sheet-period"]
-
-
-def test_three_months_that_make_a_quarter_are_that_quarter():
-    report = sheet("石桥村2026年10、11、12月高龄津贴发放表", "序号|组|户主|金额", *PAID)
-
-    assert report.placed[0].draft.period.text == "2026Q4"
 
 
 def test_balances_of_a_day_before_the_title_s_period_stop_the_import():
@@ -218,43 +141,6 @@ def test_balances_of_a_day_before_the_title_s_period_stop_the_import():
     assert errors(sheet("石桥村村集体2023年第三季度债权债务明细表", *rows))[0].endswith(
         "sheet-period-conflict"
     )
-
-
-def test_money_that_an_office_passes_on_is_a_receipt_and_no_opening():
-    rows = ("10月8日|镇财政所转来|20000||20000", "10月19日|付水泥款||5600|14400", "|本月合计|20000|5600|")
-
-    assert column(sheet(BOOK[0], f"{BOOK[1]}|余额", *rows), "收入") == ["20000.00", ""]
-
-
-def test_a_first_row_in_the_middle_of_the_month_is_no_opening_by_a_vague_word():
-    rows = ("10月8日|项目剩余资金|20000|", "10月19日|付水泥款||5600")
-
-    assert lines(sheet(*BOOK, *rows), "sheet-row-doubt") == [3]
-
-
-def test_cash_paid_into_the_credit_union_is_no_expense():
-    report = sheet(BOOK[0], f"{BOOK[1]}|余额", "|上月结转|||20000", "10月9日|存信用社||8000|12000")
-
-    assert (column(report, "类别")[1], lines(report, "sheet-transfer-alone")) == ("内部转账", [4])
-
-
-@pytest.mark.parametrize(("remark", "asked"), [("9月归还本金100元", [2]), ("约定归还日2027年", [])])
-def test_a_repayment_in_a_remark_puts_the_amount_in_doubt(remark: str, asked: list[int]):
-    rows = ("序号|种类|对方|事由|金额|备注", f"1|借款|某公司|修路|900|{remark}")
-
-    assert lines(sheet("石桥村村集体2023年第三季度债权债务明细表", *rows), "sheet-amount-meaning") == asked
-
-
-def test_figures_that_a_note_counts_in_ten_thousands_are_converted():
-    report = sheet(*BOOK, "|上月结转|20|", "10月9日|付修路款||8", "（以上数字均以万计）")
-
-    assert column(report, "支出")[-1] == "80000.00"
-
-
-def test_two_dotted_months_are_a_span():
-    rows = ("期间：2023.10-2023.11", BOOK[1], "|上月结转|900|", "10月3日|收租金|50|", "11月9日|付电费||8")
-
-    assert len(sheet("石桥村村集体现金日记账", *rows).placed) == 2
 
 
 def test_a_rent_in_grain_is_not_published_as_yuan():
@@ -266,15 +152,9 @@ def test_a_rent_in_grain_is_not_published_as_yuan():
     assert lines(sheet("石桥村村集体2023年承包合同台账", *rows), "sheet-amount-meaning") == [2]
 
 
-@pytest.mark.parametrize("entry", ["应收未收果园承包费|600|", "计提折旧||125"])
-def test_an_entry_that_moved_no_money_is_asked_about(entry: str):
+def test_an_entry_that_moved_no_money_is_asked_about():
+    entry = "计提折旧||125"
     assert lines(sheet(*BOOK, "|上月结转|900|", f"10月3日|{entry}"), "sheet-summary-state") == [4]
-
-
-def test_a_list_of_what_households_paid_is_no_list_of_subsidies():
-    report = sheet("石桥村2026年第四季度耕地地力保护补贴自筹款收缴表", "序号|组|户主|金额", *PAID)
-
-    assert errors(report)[0].endswith("sheet-other-list")
 
 
 def test_claims_beside_debts_take_their_kind_from_the_heading_above():

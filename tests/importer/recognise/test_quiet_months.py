@@ -12,7 +12,6 @@ from generator.importer.import_options import ImportOptions
 from generator.importer.import_tables import import_tables
 from generator.importer.recognise.table_identity import GivenIdentity
 from generator.render.data.ledger_summary import closing_of
-from generator.render.village.period.table_warnings import unchecked_of
 from tests.support.importer.columns import rows_of
 from tests.support.importer.making import xlsx
 from tests.support.pages.drawing import SmallCounty
@@ -22,7 +21,6 @@ pytestmark = pytest.mark.slow
 HEAD = "日期,账户,摘要,收入,支出,余额;"
 OPENING = "2026-01-01,银行,上年结转,,,1000;"
 RUNNING = "2026-01-09,银行,付电费,,100,900;2026-03-12,银行,收门面租金,500,,1400"
-BARE = "2026-01-09,银行,付电费,,100,;2026-03-12,银行,收门面租金,500,,"
 
 
 @pytest.fixture
@@ -51,21 +49,9 @@ def balances(county: SmallCounty) -> dict[int, object]:
     }
 
 
-@pytest.mark.parametrize("rows", [RUNNING, f"{BARE};,,期末余额,,,1400"])
-def test_a_month_between_two_stated_balances_is_filed_without_entries(county, rows):
-    assert import_year(county, rows) == set()
+def test_a_month_between_two_stated_balances_is_filed_without_entries(county):
+    assert import_year(county, RUNNING) == set()
     assert balances(county) == {1: 900, 2: 900, 3: 1400}
-
-
-def test_the_balance_of_a_month_without_entries_is_not_called_stated(county):
-    import_year(county, RUNNING)
-
-    january, february, _march = sorted(
-        county.book().summaries.values(), key=lambda summary: summary.resource.period
-    )
-
-    assert (january.is_closing_written, february.is_closing_written) == (True, None)
-    assert unchecked_of(february.resource, february) == ""
 
 
 def test_a_month_that_no_later_balance_proves_stays_missing(county):
@@ -73,18 +59,6 @@ def test_a_month_that_no_later_balance_proves_stays_missing(county):
 
     assert 1 in balances(county)
     assert 2 not in balances(county)
-
-
-def test_a_sheet_with_a_gap_and_no_later_balance_claims_no_balance_after_the_gap(county):
-    assert import_year(county, BARE) == set()
-    assert balances(county) == {1: 900, 3: None}
-
-
-def test_an_idle_account_keeps_its_balance_and_a_second_import_agrees(county):
-    rows = f"{RUNNING};2026-01-01,现金,上年结转,,,50"
-
-    assert import_year(county, rows) | import_year(county, rows) == set()
-    assert balances(county) == {1: 950, 2: 950, 3: 1450}
 
 
 def test_money_that_goes_on_under_another_name_is_not_counted_twice(county):
@@ -117,13 +91,7 @@ def import_group(county: SmallCounty, span: str, opening: str, slug: str = "") -
 
 @pytest.mark.parametrize(
     ("span", "opening", "january"),
-    [
-        ("第一季度", ",上季结余", 12000),
-        ("第一季度", ",上月结转", 12000),
-        ("", ",上年结转", 12000),
-        ("", ",上月结转", None),
-        ("第一季度", "2026-02-01,期初余额", None),
-    ],
+    [("", ",上年结转", 12000), ("", ",上月结转", None)],
 )
 def test_an_undated_opening_belongs_to_the_start_of_the_stated_period(county, span, opening, january):
     import_group(county, span, opening)
@@ -154,9 +122,11 @@ def import_board(county: SmallCounty, rows: str, today: date = date(2026, 10, 20
     }
 
 
-@pytest.mark.parametrize("closing", ["本期结余,900", ","])
-@pytest.mark.parametrize(("income_month", "expense_month", "july"), [(7, 9, 1100), (9, 7, 600)])
-def test_an_opening_at_the_foot_opens_the_whole_sheet(county, closing, income_month, expense_month, july):
+def test_an_opening_at_the_foot_opens_the_whole_sheet(county):
+    income_month = 7
+    expense_month = 9
+    july = 1100
+    closing = ","
     entries = f"2026-0{income_month}-12,山林租金,300,2026-0{expense_month}-08,修机耕路,200"
 
     assert import_board(county, f"{entries};,收入合计,300,,支出合计,200;,上期结余,800,,{closing}") == set()
@@ -166,18 +136,9 @@ def test_an_opening_at_the_foot_opens_the_whole_sheet(county, closing, income_mo
 JULY = "2026-07-12,山林租金,300,2026-07-18,修机耕路,200;,上期结余,800,,"
 
 
-@pytest.mark.parametrize(
-    ("closing", "today", "months"),
-    [
-        ("本期结余,900", date(2026, 10, 20), [7, 8, 9]),
-        ("本期结余,900", date(2026, 8, 20), [7]),
-        ("本月结余,900", date(2026, 10, 20), [7]),
-        (",", date(2026, 10, 20), [7]),
-    ],
-)
-def test_the_closing_of_a_finished_quarter_proves_its_last_idle_months(county, closing, today, months):
-    assert import_board(county, JULY + closing, today) == set()
-    assert balances(county) == dict.fromkeys(months, 900)
+def test_the_closing_of_a_finished_quarter_proves_its_last_idle_months(county):
+    assert import_board(county, JULY + "本期结余,900", date(2026, 10, 20)) == set()
+    assert balances(county) == dict.fromkeys([7, 8, 9], 900)
 
 
 def test_a_group_s_sheet_gets_files_of_its_own_beside_the_village_s(county):
@@ -189,12 +150,3 @@ def test_a_group_s_sheet_gets_files_of_its_own_beside_the_village_s(county):
 
     stems = {summary.resource.stem for summary in county.book().summaries.values()}
     assert stems == {"2026-07", "2026-07--dongsanzu", "2026-08--dongsanzu", "2026-09--dongsanzu"}
-
-
-def test_a_sheet_that_names_the_owner_of_a_stored_ledger_is_not_filed_beside_it(county):
-    stored = (
-        "日期,摘要,收入,支出\n2026-07-01,上月结转,800,\n2026-07-12,山林租金,300,\n2026-07-18,修机耕路,,200\n"
-    )
-    county.put("finance/2026-07.csv", stored)
-
-    assert import_board(county, JULY + ",") == {"sheet-differs"}

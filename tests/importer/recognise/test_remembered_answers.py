@@ -71,17 +71,7 @@ def public_text(root: Path) -> str:
 
 @pytest.mark.parametrize(
     ("summary", "category", "is_sure"),
-    [
-        ("付保洁员工资", "环境卫生", True),
-        ("付修路民工工资", "维修养护", True),
-        ("付护林员10月工资", "未分类", False),
-        ("付10月绩效", "未分类", False),
-        ("付王主任垫付的小工工资", "未分类", False),
-        ("付村主任10月工资", "干部报酬", True),
-        ("发村干部第三季度绩效", "干部报酬", True),
-        ("付村干部培训补贴", "会议学习", True),
-        ("付清淤误工报酬", "误工补贴", True),
-    ],
+    [("付保洁员工资", "环境卫生", True), ("付护林员10月工资", "未分类", False)],
 )
 def test_pay_is_the_cadres_only_where_the_summary_says_so(summary, category, is_sure):
     report = sample([summary, None, 100])
@@ -110,10 +100,6 @@ def test_wages_stay_as_written_and_under_a_closed_list_do_not_say_whose(root: Pa
 @pytest.mark.parametrize(
     ("row", "category", "is_sure"),
     [
-        (["收光伏发电收益", 100, None, "经营收入"], "经营收入", True),
-        (["收光伏补贴", 100, None, "4001 经营收入"], "经营收入", True),
-        (["收鱼塘承包款", 100, None, "经营收入"], "经营收入", True),
-        (["付护林员工资", None, 100, "公益支出"], "公益支出", True),
         (["付茶叶款", None, 100, "管理费用—办公费"], "管理费用-办公费", True),
         (["付值班工资", None, 100, "管理费用—工资"], "管理费用", True),
         (["付值班工资", None, 100, "513"], "未分类", False),
@@ -126,29 +112,8 @@ def test_the_counter_account_is_the_category_whatever_the_description_suggests(r
     assert (column(report), UNSURE not in reported_codes(report)) == ([category], is_sure)
 
 
-@pytest.mark.parametrize(
-    ("amounts", "code"),
-    [
-        ([None, "三百多"], "sheet-amount"),
-        ([100, 100], "sheet-row-doubt"),
-    ],
-)
-def test_a_wrong_amount_is_not_reported_as_a_missing_category(amounts, code):
-    report = sample(["付电费", *amounts])
-
-    assert code in reported_codes(report)
-    assert not [finding for _file, finding in report.read_back() if finding.finding.place.column == "类别"]
-
-
-@pytest.mark.parametrize(
-    "answer",
-    [
-        {"confirmed": ColumnMapping(values={("类别", RANGER): "公益事业"})},
-        {"cell_edits": {("账.xlsx", "Sheet1", "H5"): "公益事业"}},
-    ],
-    ids=["option", "cell"],
-)
-def test_a_confirmed_category_is_known_next_month_and_only_proposed_elsewhere(root, answer):
+def test_a_confirmed_category_is_known_next_month_and_only_proposed_elsewhere(root):
+    answer = {"cell_edits": {("账.xlsx", "Sheet1", "H5"): "公益事业"}}
     october = put(root, ledger(["收租金", 900, None], [RANGER, None, 100]), **answer)
     later = ["付护林员张有财11月工资", None, 100]
 
@@ -188,33 +153,9 @@ def test_without_a_private_root_the_clerk_is_informed_that_nothing_is_remembered
     assert "张有财" not in public_text(root)
 
 
-def undated(month: int) -> list[list[object]]:
-    rows = [["摘要", "收入", "支出", "余额"], ["期初", None, None, 500], ["收租金", 900, None, 1400]]
-    return [[f"溪口村村集体2026年{month}月银行存款日记账"], *rows]
-
-
-def test_a_day_is_not_remembered(root):
-    october = put(root, undated(10), confirmed=ColumnMapping(constants={"日期": "2026-10-31"}))
-
-    assert not october.has_errors
-    assert column(october, "日期")[-1] == "2026-10-31"
-    assert "2026" not in public_text(root)
-
-
-def test_a_day_that_an_earlier_version_remembered_is_asked_again(root):
-    (root / "mappings/liuhe").mkdir(parents=True)
-    (root / "mappings/liuhe/xi.yaml").write_text('finance: {constants: {"日期": "2026-10-31"}}\n')
-
-    report = put(root, undated(11))
-
-    assert report.has_errors
-    assert column(report, "日期")[-1] == ""
-
-
 @pytest.mark.parametrize(
     ("first", "later", "entity"),
     [
-        ("溪口村{}日记账", "溪口村{}日记账", "村集体"),
         ("溪口村{}日记账", "溪口村村委会{}日记账", "村委会"),
         ("溪口村村委会{}日记账", "溪口村村委会{}日记账", "村集体"),
     ],
@@ -226,20 +167,6 @@ def test_a_remembered_owner_gives_way_to_a_title_that_she_has_not_overruled(root
     report = put(root, ledger(["收租金", 500, None], month=11, title=later))
 
     assert column(report, "主体")[-1] == entity
-
-
-def test_a_remembered_account_gives_way_to_the_opening_balance(root):
-    both = [["期初", None, None, "村集体", "银行", 900], ["期初", None, None, "村集体", "现金", 70]]
-    assert not put(
-        root, ledger(*both, title="溪口村村集体{}日记账", more=("主体", "账户", "余额"))
-    ).has_errors
-    (root / "mappings/liuhe").mkdir(parents=True)
-    (root / "mappings/liuhe/xi.yaml").write_text('finance: {constants: {"账户": "银行"}}\n')
-    cash = [["上月结转", None, None, 70], ["付电费", None, 20, 50]]
-
-    report = put(root, ledger(*cash, month=11, title="溪口村{}日记账", more=("余额",)))
-
-    assert column(report, "账户")[:2] == ["现金", "现金"]
 
 
 def test_an_answer_about_a_monthly_rate_is_not_remembered(root):

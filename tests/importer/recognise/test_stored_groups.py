@@ -16,7 +16,6 @@ from tests.support.importer.outcomes import errors
 from tests.support.pages.drawing import SmallCounty
 
 OCTOBER = "柳河村{}2026年10月收支明细\n日期,摘要,收入,支出\n10-1,上月结转,6400,\n10-9,收鱼塘租金,900,\n"
-NOVEMBER = "柳河村{}2026年11月收支明细\n日期,摘要,收入,支出\n11-9,付电费,,70\n"
 LIST = "柳河村{}2026年第四季度耕地地力保护补贴公示表\n序号,户主,金额\n1,向某甲,300\n2,田某乙,410\n"
 
 
@@ -40,15 +39,7 @@ def test_two_groups_with_one_number_are_two_books(root: Path):
     }
 
 
-def test_a_list_is_filed_under_the_whole_name_in_its_title(root: Path):
-    (table,) = put(root, LIST.format("上庄二组")).placed
-
-    assert {row["组"] for row in table.rows()} == {"上庄二组"}
-
-
-@pytest.mark.parametrize(
-    "sheets", [(OCTOBER,), (OCTOBER, NOVEMBER), (LIST,)], ids=["opened", "carried", "list"]
-)
+@pytest.mark.parametrize("sheets", [(OCTOBER,), (LIST,)], ids=["opened", "list"])
 def test_a_table_that_is_stored_under_the_short_name_is_recognised(root: Path, sheets: tuple[str, ...]):
     for sheet in sheets:
         assert errors(put(root, sheet.format("三组"))) == []

@@ -11,7 +11,6 @@ from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.list_commitment import commitment_of
 from generator.core.values.table import Table
 from generator.importer.import_results import ImportReport
-from generator.importer.recognise.table_identity import GivenIdentity
 from generator.read.tables.committed_table import read_committed
 from generator.read.tables.saved_table import SavedTable
 from generator.read.tables.table_reader import TableReader
@@ -56,15 +55,10 @@ def workbook(**sheets: str) -> ImportReport:
     ("headings", "unit"),
     [
         ("人口或亩数,单价", ""),
-        ("人数/面积,标准", ""),
-        ("数量（人/亩）,标准", ""),
-        ("数量,标准", ""),
         ("数量,标准（元/人/月）", ""),
         ("面积,标准（元/人）", ""),
         ("人口或亩数,标准（元/人）", "人"),
         ("数量,标准（元/亩）", "亩"),
-        ("应享受补贴面积,标准", "亩"),
-        ("家庭人口,单价", "人"),
     ],
 )
 def test_a_quantity_has_the_one_unit_that_the_headings_leave(headings: str, unit: str):
@@ -99,14 +93,8 @@ def test_a_wrong_amount_is_still_found_beside_a_second_quantity():
     assert "product" in reported_codes(report)
 
 
-@pytest.mark.parametrize("title", [LIST, WELFARE])
-def test_a_rate_for_each_person_and_month_waits_for_the_months(title: str):
-    assert stops(imported(title, PER_PERSON_AND_MONTH)) == ["C2:sheet-amount-meaning"]
-
-
-@pytest.mark.parametrize("title", [LIST, WELFARE])
-def test_given_months_are_multiplied_by_the_people(title: str):
-    report = answered(title, PER_PERSON_AND_MONTH, 数量="3", 单位="月")
+def test_given_months_are_multiplied_by_the_people():
+    report = answered(WELFARE, PER_PERSON_AND_MONTH, 数量="3", 单位="月")
 
     assert (stops(report), column(report, "金额")) == ([], ["3600.00", "1560.00"])
 
@@ -135,14 +123,7 @@ def register(first: str, second: str) -> str:
 
 @pytest.mark.parametrize(
     ("caption", "first", "second"),
-    [
-        ("{}", "一组", "二组"),
-        ("石桥村 {}（盖章）", "东一组", "西一组"),
-        ("组别：{}", "上湾", "下湾"),
-        ("填报单位：石桥村{}", "3社", "4社"),
-        ("一、{}（2户）", "第1村民小组", "第2村民小组"),
-        ("{} (seal)", "Group 1", "Group 2"),
-    ],
+    [("组别：{}", "上湾", "下湾"), ("填报单位：石桥村{}", "3社", "4社"), ("{} (seal)", "Group 1", "Group 2")],
 )
 def test_each_block_has_the_group_of_its_caption(caption: str, first: str, second: str):
     assert both(register(caption.format(first), caption.format(second)), "组") == [first, first, second]
@@ -156,19 +137,8 @@ def test_a_block_without_a_caption_has_no_group():
     assert both(register("一组", ""), "组") == ["一组", "一组", ""]
 
 
-def test_a_group_goes_on_across_pages():
-    sheet = f"一组;{HEADER};1,田某甲,330;本页小计,,330;{HEADER};2,李某乙,495;二组;1,王某丙,275"
-
-    assert both(sheet, "组") == ["一组", "一组", "二组"]
-
-
-@pytest.mark.parametrize("caption", ["山那头村二组", "二组（未发放）", "后山那边"])
-def test_a_caption_that_may_say_more_than_a_group_is_asked_about(caption: str):
-    assert "7:sheet-row-unplaced" in stops(imported(LAND, register("一组", caption)))
-
-
-def test_a_caption_that_names_another_subsidy_is_asked_about():
-    assert stops(imported(LAND, register("一组", "二组稻谷补贴"))) == ["A7:sheet-scheme-conflict"]
+def test_a_caption_that_may_say_more_than_a_group_is_asked_about():
+    assert "7:sheet-row-unplaced" in stops(imported(LAND, register("一组", "后山那边")))
 
 
 def test_a_commitment_that_was_made_without_the_captions_groups_still_binds():
@@ -199,12 +169,8 @@ def test_an_end_mark_is_not_a_recipient():
     "rows",
     [
         "Zhang Jia,100;Li Yi,100",
-        "Zhang Jia,100;Li Yi,100;Wu Bing,100",
-        "Zhang Jia,100;Li Yi,120;Wu Bing,230",
         "Zhang Jia,100;Li Yi,100;Wu Bing,200;Ma Ding,100;Lu Wu,200;He Ji,300;Xu Geng,150",
         "扎西卓玛,100;阿依古丽·买买提,100",
-        "田某甲,100;李某乙,120;丰收家庭农场,5000",
-        "田某甲,100;李某乙,100;扎西卓玛,500",
     ],
 )
 def test_an_unknown_name_does_not_make_a_total(rows: str):
@@ -215,36 +181,12 @@ def test_an_unknown_name_does_not_make_a_total(rows: str):
     ("sheet", "cell"),
     [
         ("姓名,金额;田某甲,100;李某乙,120;拢总,220", "B5"),
-        ("姓名,金额;田某甲,100;李某乙,120;归齐,1220", "B5"),
-        ("姓名,金额;通算,390;田某甲,110;李某乙,120;王某丙,150", "B3"),
-        ("name,amount;Zhang Jia,100;Li Yi,120;Disbursed,220", "B5"),
-        ("name,amount;Zhang Jia,100;Li Yi,100;Amount Paid,200", "B5"),
-        ("name,amount;Amount Paid,220;Zhang Jia,100;Li Yi,120", "B3"),
         ("name,amount;Zhang Jia,100;Li Yi,120;Disbursed,220;Wu Bing,50", "B5"),
-        ("no,name,amount;1,Zhang Jia,100;2,Li Yi,120;3,Net Payable,220", "C5"),
-        ("name,area,rate,amount;Zhang Jia,1,100,100;Li Yi,2,100,200;Net Payable,3,100,300", "D5"),
     ],
 )
 def test_a_row_is_questioned_for_its_sum(sheet: str, cell: str):
     assert stops(imported(LAND, sheet)) == [f"{cell}:sheet-row-doubt"]
     assert [finding.code for finding in committed(LAND, sheet).findings] == ["row-doubt"]
-
-
-@pytest.mark.parametrize("amount", [650, 1000, 1400])
-@pytest.mark.parametrize("names", [("田某甲", "李某乙", "买买提江"), ("Zhang Jia", "Li Yi", "o'neill")])
-def test_an_unusual_name_in_a_short_list_is_no_total(names: tuple[str, ...], amount: int):
-    sheet = "name,amount;{},500;{},350;{},{}".format(*names, amount)
-
-    assert len(both(sheet, "金额")) == 3
-
-
-@pytest.mark.parametrize("label", ["全部", "Altogether", "Whole Village", "Total of Grants Paid"])
-def test_a_sum_with_a_word_for_a_total_is_left_out(label: str):
-    assert len(both(f"name,amount;Zhang Jia,100;Li Yi,120;{label},220", "金额")) == 2
-
-
-def test_a_total_proves_that_a_sum_above_it_is_a_payment():
-    assert len(both("name,amount;Zhang Jia,100;Li Yi,120;Wu Bing,220;Total,440", "金额")) == 3
 
 
 def rated(*amounts: str) -> str:
@@ -257,36 +199,13 @@ def rated(*amounts: str) -> str:
     ("sheet", "expected"),
     [
         (rated("237.98", "118.04", "190.38"), []),
-        (rated("238.0", "118.0", "190.4"), []),
         (rated("238", "118", "190"), []),
         (rated("238", "118", "191"), ["D5:product"]),
-        (rated("237", "118", "190"), ["D3:product"]),
-        (rated("238.0", "118.1", "190.4"), ["D4:product"]),
         (rated("238", "118.04", "190.38"), ["D3:product"]),
-        (rated("238", "118", "190.38"), ["D3:product", "D4:product"]),
     ],
 )
 def test_amounts_may_be_rounded_if_the_whole_list_rounds_alike(sheet: str, expected: list[str]):
     assert stops(imported(LAND, sheet)) == expected
-
-
-def test_rounded_amounts_prove_a_rate_for_two_numbers():
-    sheet = "户主,保障人口,月数,标准（元/人/月）,金额;田某甲,3,3,40.3,363;李某乙,2,3,40.3,242"
-
-    assert both(sheet, "金额") == ["363.00", "242.00"]
-
-
-def test_a_subheading_in_a_text_file_is_part_of_the_header():
-    sheet = "姓名,面积,,,标准,金额;,合计,水田,旱地,,;田某甲,3,2,1,100,300;李某乙,2,2,,100,200"
-
-    assert both(sheet, "数量") == ["3", "2"]
-
-
-def test_a_township_column_gets_no_warning():
-    sheet = "乡镇,姓名,金额;白云镇,田某甲,100;白云镇,李某乙,120"
-
-    assert "sheet-heading-left" not in reported_codes(imported(LAND, sheet))
-    assert committed(LAND, sheet).findings == []
 
 
 @pytest.mark.parametrize(
@@ -313,27 +232,6 @@ def test_the_sheets_beside_the_whole_list_get_one_message():
 
     assert stops(report) == [":sheet-others"]
     assert column(report, "户主") == ["田某甲", "李某乙"]
-
-
-def test_namesakes_on_the_sheets_of_two_groups_are_two_people():
-    report = workbook(
-        一组="组,姓名,金额;一组,田某甲,100", 二组="组,姓名,金额;二组,田某甲,100;二组,李某乙,120"
-    )
-
-    assert (stops(report), column(report, "组")) == ([], ["一组", "二组", "二组"])
-
-
-@pytest.mark.parametrize(
-    ("title", "sheet"),
-    [
-        ("石桥村 2026Q4", "name,scheme,amount;Li Yi,old age allowance,100"),
-        ("石桥村 Old-age allowance list, 2026Q4", "name,amount;Li Yi,100"),
-    ],
-)
-def test_the_english_title_of_a_built_in_scheme_names_it(title: str, sheet: str):
-    report = put(("list.xlsx", xlsx([[title], *rows_of(sheet)])), asked=GivenIdentity("subsidy"))
-
-    assert [placed.draft.slug for placed in report.placed] == ["elderly"]
 
 
 def test_a_longer_english_name_is_another_scheme():

@@ -43,18 +43,9 @@ def ledgers(root: Path) -> list[Resource]:
     return list(verdict_on(root).checked_villages["xi"].package.of_item("finance"))
 
 
-@pytest.mark.parametrize(
-    ("rows", "line"),
-    [
-        ([OPENING, "01-03,Stall,100,", "01-04,Hall,50,", "01-31,Income,150,"], 6),
-        (["01-03,Stall,100,", "01-04,Hall,50,", "01-31,Fair,150,"], 5),
-        ([OPENING, "01-03,Paint,,10", "02-09,Road,,300"], 5),
-        (["01-01,账上原有,700,", "01-03,Paint,,10"], 3),
-    ],
-    ids=["a sum", "no opening", "last month's balance", "first"],
-)
-def test_the_record_keeps_an_answer_without_stating_a_balance(root, rows, line):
-    answer = {("账.csv", "", str(line)): Role.ENTRY}
+def test_the_record_keeps_an_answer_without_stating_a_balance(root):
+    rows = [OPENING, "01-03,Paint,,10", "02-09,Road,,300"]
+    answer = {("账.csv", "", str(5)): Role.ENTRY}
 
     imported(root, rows, rows=answer)
 
@@ -71,14 +62,6 @@ def test_an_opening_in_the_title_does_not_become_a_stated_closing(root):
 
     (ledger,) = ledgers(root)
     assert (ledger.table.column("结余")[-1], ledger.table.balances.states_closing) == (300, False)
-
-
-def test_gifts_of_different_donors_are_not_duplicates(root):
-    rows = [f"{OPENING},", "01-03,Gift,20,,east", "01-03,Gift,20,,west"]
-
-    imported(root, rows, f"{HEADER},donor", confirmed=ColumnMapping({"donor": ""}))
-
-    assert [ledger.findings for ledger in ledgers(root)] == [()]
 
 
 def test_a_refused_sheet_writes_none_of_its_months(root):

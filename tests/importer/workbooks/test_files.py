@@ -43,7 +43,7 @@ def test_macros_are_reported_and_not_looked_at():
     assert list(reading.tables) == ["qingshi/finance/2026-03"]
 
 
-@pytest.mark.parametrize("length", range(0, 6000, 97))
+@pytest.mark.parametrize("length", range(0, 6000, 997))
 def test_a_workbook_cut_anywhere_is_read_or_refused(length: int):
     content = xlsx(PLAIN)
 

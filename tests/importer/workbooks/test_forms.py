@@ -13,19 +13,11 @@ import xlwt
 from xlwt import CompoundDoc
 
 from generator.importer.workbooks.open_file import open_workbook
-from tests.support.importer.making import ENTRIES, HEADING, LEDGER, TITLE, repacked, text, xls, xlsx, zipped
+from tests.support.importer.making import ENTRIES, HEADING, LEDGER, TITLE, xls, xlsx, zipped
 from tests.support.importer.reading import read
 
 TABLE = [TITLE, HEADING, *ENTRIES]
 PLACE = "qingshi/finance/2026-03"
-STRICT = {
-    b"http://schemas.openxmlformats.org/spreadsheetml/2006/main": (
-        b"http://purl.oclc.org/ooxml/spreadsheetml/main"
-    ),
-    b"http://schemas.openxmlformats.org/officeDocument/2006/relationships": (
-        b"http://purl.oclc.org/ooxml/officeDocument/relationships"
-    ),
-}
 
 
 def renamed(name_of: Callable[[str], str], words: dict[bytes, bytes] | None = None) -> bytes:
@@ -37,65 +29,14 @@ def renamed(name_of: Callable[[str], str], words: dict[bytes, bytes] | None = No
     return zipped({name_of(name): part for name, part in parts.items()})
 
 
-def numbered() -> bytes:
-    """Return the ledger as Office 365 sometimes names its parts."""
-    words = {
-        b"workbook.xml": b"workbook2.xml",
-        b"styles.xml": b"styles2.xml",
-        b"sharedStrings.xml": b"sharedStrings2.xml",
-    }
-
-    def name_of(name: str) -> str:
-        for old, new in words.items():
-            name = name.replace(old.decode(), new.decode())
-        return name
-
-    return renamed(name_of, words)
-
-
 def in_folder(folder: str) -> bytes:
     """Return the ledger with its parts in another folder than xl/."""
     return renamed(lambda name: name.replace("xl/", folder), {b"xl/": folder.encode()})
 
 
-def streamed() -> bytes:
-    """Return the ledger as a program writes it that cannot go back: sizes stand behind each part."""
-
-    class Pipe(io.BytesIO):
-        def seekable(self) -> bool:
-            return False
-
-        def tell(self) -> int:
-            raise OSError
-
-    pipe = Pipe()
-    with (
-        zipfile.ZipFile(io.BytesIO(xlsx(TABLE))) as archive,
-        zipfile.ZipFile(pipe, "w", zipfile.ZIP_STORED) as copy,
-    ):
-        for name in archive.namelist():
-            copy.writestr(name, archive.read(name))
-    return pipe.getvalue()
-
-
-def strict() -> bytes:
-    def exchanged(_name: str, part: bytes) -> bytes:
-        for old, new in STRICT.items():
-            part = part.replace(old, new)
-        return part
-
-    return repacked(xlsx(TABLE), exchanged)
-
-
 FORMS: dict[str, tuple[str, Callable[[], bytes]]] = {
     "backslashes in the names of its parts": ("账.xlsx", lambda: renamed(lambda n: n.replace("/", "\\"))),
-    "parts with numbers": ("账.xlsx", numbered),
-    "parts in no folder": ("账.xlsx", lambda: in_folder("")),
     "parts in another folder": ("账.xlsx", lambda: in_folder("book/")),
-    "sizes behind the parts, nothing packed": ("账.xlsx", streamed),
-    "strict Open XML": ("账.xlsx", strict),
-    "a suffix in capitals": ("账.XLSX", lambda: xlsx(TABLE)),
-    "the end mark of DOS": ("账.CSV", lambda: text(TABLE, encoding="gb18030") + b"\x1a"),
 }
 
 

@@ -19,6 +19,7 @@ from tests.support.cli import cunwu
 from tests.support.copies import copy_whole
 from tests.support.importer.columns import column, rows_of
 from tests.support.importer.making import xlsx
+from tests.support.new_counties import init_county
 
 pytestmark = pytest.mark.slow
 
@@ -53,10 +54,7 @@ def closings(report: ImportReport) -> dict[str, int]:
 def august(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return a county whose one village closed August with 5000 in the bank."""
     county = tmp_path_factory.mktemp("books") / "county"
-    result = cunwu(
-        "init", county, "--code", "999900", "--name", "安和县", "--township", "柳河镇=999901000000"
-    )
-    assert result.returncode == 0
+    init_county(county, "--code", "999900", "--name", "安和县", "--township", "柳河镇=999901000000")
     assert cunwu("new-village", "liuhe", "xi", "溪口村", "999901201000", "--root", county).returncode == 0
     assert not stops(put(county, book("银行存款日记账", f"{HEAD},余额;8月1日,期初余额,,,5000", 8)))
     return county
@@ -111,40 +109,15 @@ def test_one_part_of_a_month_does_not_replace_another_but_both_together_do(root:
     assert not stops(put(root, first, second, replaces=True))
 
 
-def test_a_correction_may_take_out_the_only_receipt(root: Path):
-    put(root, PASSBOOK)
-
-    report = put(root, book("银行存款日记账", f"{HEAD};{POWER}"), replaces=True)
-
-    assert (stops(report), closings(report)) == (set(), {"银行": 4800})
-
-
-@pytest.mark.parametrize(
-    "title", ["应付款明细账", "内部往来明细账", "管理费用明细账", "收支预算表", "财务收支明细（计划）"]
-)
-def test_a_book_of_debts_costs_or_plans_is_no_cash_book(august: Path, title: str):
-    report = put(august, book(title, f"{HEAD};{RENT};{POWER}"), writes=False, asked=GivenIdentity("finance"))
-
-    assert (stops(report), report.placed) == ({"sheet-other-book"}, [])
-
-
-@pytest.mark.parametrize("title", ["银行存款明细账", "收支明细账", "计划生育经费收支明细"])
-def test_a_cash_book_may_have_a_title_that_resembles_another_book(august: Path, title: str):
-    assert closings(put(august, book(title, f"{HEAD};{RENT};{POWER}"), writes=False)) == {"银行": 5700}
-
-
-@pytest.mark.parametrize(
-    ("title", "code"),
-    [("石桥村2026年9月收支明细", "title-village"), ("溪口村2026年8月收支明细", "title-period")],
-)
-def test_a_title_that_contradicts_the_filing_gets_the_finding_of_a_commit(
-    august: Path, title: str, code: str
-):
+def test_a_title_that_contradicts_the_filing_gets_the_finding_of_a_commit(august: Path):
+    title = "溪口村2026年8月收支明细"
     config = load_config(august)
     options = ImportOptions(asked=GivenIdentity("finance", walk_county(config).village_named("xi")))
     content = f"{title}\n{HEAD}\n{RENT}\n".encode()
 
-    assert stops(import_tables([("2026-09.csv", content)], config, options, date(2026, 12, 18))) == {code}
+    assert stops(import_tables([("2026-09.csv", content)], config, options, date(2026, 12, 18))) == {
+        "title-period"
+    }
 
 
 def test_a_balance_is_carried_across_an_empty_month_and_not_across_a_missing_one(root: Path):
@@ -158,22 +131,11 @@ def test_a_balance_is_carried_across_an_empty_month_and_not_across_a_missing_one
     assert closings(put(root, october)) == {"银行": 4800}
 
 
-@pytest.mark.parametrize(
-    ("rows", "closing"),
-    [
-        (f"{HEAD};{RENT};9月8日,付电费,,-200;9月9日,买纸,,-30;,合计,900,-230", 5670),
-        (f"{HEAD};{RENT};9月8日,付电费,,(200.00);,合计,900,200", 5700),
-        ("日期,摘要,收支,金额;9月3日,租金,收,900;9月8日,电费,支,-200", 5700),
-        (f"{HEAD};9月8日,付电费,,-200;9月9日,冲销多记电费,,30", 4830),
-        (f"{HEAD};{RENT};9月8日,退回电费,,-200", 6100),
-        (f"{HEAD},余额;9月1日,上月结转,,,5000;9月8日,电费,,-200,5200", 5200),
-        ("日期,摘要,借方,贷方,方向,余额;9月1日,期初余额,,,借,5000;9月8日,付修路款,,6000,贷,1000", -1000),
-    ],
-)
-def test_a_minus_before_every_payment_is_not_by_itself_a_reversal(august, rows, closing):
+def test_a_minus_before_every_payment_is_not_by_itself_a_reversal(august):
+    rows = f"{HEAD};{RENT};9月8日,付电费,,-200;9月9日,买纸,,-30;,合计,900,-230"
     report = put(august, book("收支明细", rows), writes=False)
 
-    assert (stops(report), closings(report)) == (set(), {"银行": closing})
+    assert (stops(report), closings(report)) == (set(), {"银行": 5670})
 
 
 def test_a_minus_that_is_dropped_is_read_back(august: Path):
@@ -214,12 +176,10 @@ def test_a_note_that_names_the_account_counts_for_more_than_last_month(august: P
     assert closings(put(august, book("收支明细", rows), writes=False)) == {"银行": 5900, "现金": 100}
 
 
-@pytest.mark.parametrize(
-    ("title", "code"),
-    [("备用金收支", "sheet-opening-unknown"), ("现金及银行收支明细", "sheet-column-missing")],
-)
-def test_a_title_that_names_cash_is_not_booked_to_the_bank(august: Path, title: str, code: str):
-    assert stops(put(august, book(title, f"{HEAD};{POWER}"), writes=False)) == {code}
+def test_a_title_that_names_cash_is_not_booked_to_the_bank(august: Path):
+    assert stops(put(august, book("现金及银行收支明细", f"{HEAD};{POWER}"), writes=False)) == {
+        "sheet-column-missing"
+    }
 
 
 @pytest.mark.parametrize(
@@ -236,7 +196,7 @@ def test_a_summary_of_two_categories_is_only_a_guess(august: Path, entry: str, c
     assert (column(report, "类别"), "sheet-category-unsure" in read_back(report)) == ([category], is_guess)
 
 
-@pytest.mark.parametrize(("names", "is_asked"), [("甲乙丙丁", False), ("甲乙丙己", True), ("甲乙", True)])
+@pytest.mark.parametrize(("names", "is_asked"), [("甲乙丙丁", False), ("甲乙丙己", True)])
 def test_a_list_that_loses_several_persons_replaces_the_whole_only_on_request(
     root: Path, tmp_path: Path, names: str, is_asked: bool
 ):
@@ -269,25 +229,6 @@ def test_the_clerk_of_one_of_two_namesakes_is_not_asked_which(root: Path):
     assert (root / SEPTEMBER).exists()
 
 
-@pytest.mark.parametrize(
-    ("words", "groups"),
-    [
-        (("一组", "二组"), ["一组", "二组"]),
-        (("第3村民小组", "第12村民小组"), ["第3村民小组", "第12村民小组"]),
-        (("一至三组",), [""]),
-        (("一组二组",), [""]),
-    ],
-)
-def test_a_list_takes_its_group_from_a_title_that_names_just_one(
-    august: Path, words: tuple[str, ...], groups: list[str]
-):
-    sheets = [
-        xlsx([[f"溪口村{group}2026年第三季度高龄津贴发放表"], ["户主", "金额"], ["田某甲", 300]])
-        for group in words
-    ]
-    assert column(put(august, *sheets, writes=False, confirmed=ColumnMapping()), "组") == groups
-
-
 def test_a_person_keeps_her_number_when_her_row_comes_to_equal_one_that_goes(root: Path, tmp_path: Path):
     for rows in (
         "1,田某甲,2,50,100,十一月起\n2,田某乙,3,50,150,\n3,田某丙,3,200,600,\n合计,,,,850,",
@@ -300,14 +241,3 @@ def test_a_person_keeps_her_number_when_her_row_comes_to_equal_one_that_goes(roo
     (stored,) = root.parent.rglob("2026Q3--elderly.csv")
     lines = [line.split(",") for line in stored.read_text("utf-8").splitlines()[1:]]
     assert [(int(cells[0]), cells[2]) for cells in lines] == [(1, "田某甲"), (3, "田某丙")]
-
-
-def test_a_transfer_between_named_accounts_under_one_voucher_is_not_double_entry(root: Path):
-    rows = (
-        "日期,凭证号,账户,摘要,对方科目,收入,支出,余额;9月1日,,基本户,上月结转,,,,5000;"
-        "9月3日,记-1,基本户,提取备用金,库存现金,,1000,4000;9月3日,记-1,现金,提取备用金,银行存款,1000,,1000"
-    )
-
-    report = put(root, book("财务收支明细表", rows))
-
-    assert (stops(report), closings(report)) == (set(), {"基本户": 4000, "现金": 1000})

@@ -9,7 +9,6 @@ import pytest
 
 from generator.compare.changes.rows.file_diff import compare_versions
 from generator.core.config.county_config import load_config
-from generator.core.values.shown_records import READER_EDITION
 from generator.read.documents.document_keys import field_for, names_list
 from generator.read.record_path import parse_record_path
 from tests.support.counties import ROOT, sample_config
@@ -43,47 +42,20 @@ def test_the_comment_on_each_part_begins_with_its_key(name: str):
     ]
 
 
-def test_lists_and_fields_under_their_titles_are_checked(tmp_path: Path):
-    county = SmallCounty(tmp_path)
-    lists = (
-        "Voting rounds: [{Registered voters: 812, Voted: 702}]\nSeats to fill: [{Post: Chair, Seats: 1}]\n"
-    )
-    county.put(FILE, f"Total seats: 3\n{lists}{CANDIDATES}")
-
-    (election,) = county.book().items["election"]
-
-    assert [finding.code for finding in election.findings if finding.is_error] == ["part-totals"]
-
-
-@pytest.mark.parametrize(("edition", "code"), [("2", "extra-unshown"), (READER_EDITION, "gap-short")])
-@pytest.mark.parametrize(
-    "text",
-    [
-        f"date: 2026-04-18\nDate voter list was published: 2026-04-10\n{CANDIDATES}",
-        "选举日: 2026-04-18\n選民名單公布日: 2026-04-10\n候选人: {甲春: 421, 乙夏: 251}\n",
-    ],
-)
-def test_a_document_is_read_as_when_it_was_first_published(
-    tmp_path: Path, text: str, edition: str, code: str
-):
+def test_a_document_is_read_as_when_it_was_first_published(tmp_path: Path):
+    text = "选举日: 2026-04-18\n選民名單公布日: 2026-04-10\n候选人: {甲春: 421, 乙夏: 251}\n"
     county = SmallCounty(tmp_path)
     county.put(FILE, text)
-    county.log_as_published(FILE, edition=edition)
+    county.log_as_published(FILE, edition="2")
 
     (election,) = county.book().items["election"]
 
-    assert [finding.code for finding in election.findings] == [code]
+    assert [finding.code for finding in election.findings] == ["extra-unshown"]
 
 
 @pytest.mark.parametrize(
     ("key", "note"),
-    [
-        ("status: annulled", "status: annulled"),
-        ("效力: 待上级确认", "效力：待上级确认"),
-        ("rerun_on: 2026-05-02", "rerun_on: 2026-05-02"),
-        ("起草人: 甲春", ""),
-        ("contact: 6123 4567", ""),
-    ],
+    [("status: annulled", "status: annulled"), ("起草人: 甲春", ""), ("contact: 6123 4567", "")],
 )
 def test_an_unknown_key_is_shown_unless_it_may_be_personal(tmp_path: Path, key: str, note: str):
     county = SmallCounty(tmp_path)

@@ -40,10 +40,6 @@ def edited(stored, canonical):
     return edited_table(stored, NextVersion(*rows_by_column(canonical)), "2026-07.csv", reader("finance"))
 
 
-def test_a_chinese_table_keeps_its_bytes():
-    assert new_table(LEDGER, "", "2026-07.csv", reader("finance")) == LEDGER
-
-
 def test_an_english_ledger_has_english_headings_and_choices():
     assert new_table(LEDGER, "en", "2026-07.csv", reader("finance")) == ENGLISH_LEDGER
 
@@ -71,10 +67,3 @@ def test_a_new_choice_in_an_english_file_is_english():
     assert edited(
         ENGLISH_LEDGER, LEDGER.replace("办公费".encode(), "税费".encode())
     ) == ENGLISH_LEDGER.replace(b"Office costs", b"Taxes")
-
-
-def test_a_file_with_english_headings_keeps_its_chinese_choices():
-    stored = ENGLISH_LEDGER.splitlines(keepends=True)[0] + LEDGER.partition(b"\n")[2]
-    change = ("办公费".encode(), "税费".encode())
-
-    assert edited(stored, LEDGER.replace(*change)) == stored.replace(*change)

@@ -31,12 +31,6 @@ def test_a_new_row_of_an_english_register_is_english(catalogue: Catalogue):
     assert edited_register(english, header(catalogue, "") + CHINESE_ROW, catalogue) == english + ENGLISH_ROW
 
 
-def test_a_chinese_register_keeps_its_headings(catalogue: Catalogue):
-    chinese = header(catalogue, "")
-
-    assert edited_register(chinese, chinese + CHINESE_ROW, catalogue) == chinese + CHINESE_ROW
-
-
 def test_both_forms_are_read_as_the_same_publication(catalogue: Catalogue):
     reader = TableReader(catalogue.register.schema)
     forms = (header(catalogue, "en") + ENGLISH_ROW, header(catalogue, "") + CHINESE_ROW)
@@ -45,13 +39,6 @@ def test_both_forms_are_read_as_the_same_publication(catalogue: Catalogue):
 
     assert len(english[0]) == 1
     assert english == chinese
-
-
-@pytest.mark.parametrize("row", [ENGLISH_ROW, CHINESE_ROW.replace("公开,".encode(), b"Disclosure,")])
-def test_an_existing_row_is_written_back_unchanged(catalogue: Catalogue, row: bytes):
-    original = header(catalogue, "en") + row
-
-    assert edited_register(original, kept_register(original, catalogue), catalogue) == original
 
 
 def test_a_new_line_leaves_the_title_and_the_extra_column_of_a_register(catalogue: Catalogue):

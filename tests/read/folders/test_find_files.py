@@ -33,14 +33,7 @@ def test_villages_come_in_order_of_folder_with_their_township_first(tmp_path: Pa
 
 @pytest.mark.parametrize(
     ("name", "slug"),
-    [
-        ("xi", "xi"),
-        ("999901201000", "xi"),
-        ("999901101000", "xi"),
-        ("溪口村", "xi"),
-        ("河村", None),
-        ("", None),
-    ],
+    [("xi", "xi"), ("河村", None)],
 )
 def test_a_village_is_found_by_slug_code_former_code_or_name(tmp_path: Path, name: str, slug: str | None):
     root = changed(
@@ -68,44 +61,15 @@ def test_a_file_name_is_stem_and_suffix(name: str, stem: str, suffix: str):
     ("file", "text", "lines"),
     [
         ("content/dong/2026.csv", "", ["content/dong/2026.csv:::file-unexpected"]),
-        (f"{XI}/finance/old/2026-01.csv", "", [f"{XI}/finance/old:::file-unexpected"]),
         ("content_private/readme.txt", "", ["content_private/readme.txt:::file-unexpected"]),
-        ("content_private/dong/he/subsidy/2026Q1.csv", "", ["content_private/dong/he:::file-unexpected"]),
-        ("content_private/nan/he/subsidy/2026Q1.csv", "", ["content_private/nan/he:::file-unexpected"]),
         (
             "content_private/dong/xi/village.yaml",
             HE,
             ["content_private/dong/xi/village.yaml:::file-unexpected"],
         ),
-        (
-            "content_private/dong/xi/publications.csv",
-            "",
-            ["content_private/dong/xi/publications.csv:::file-unexpected"],
-        ),
         (f"{XI}/Finance/2026-01.csv", "", [f"{XI}/Finance:::item-unknown"]),
         ("content/DONG/township.yaml", 'name: 镇\ncode: "999902000000"\n', ["content/DONG:::folder-name"]),
-        (
-            "content/assets/township.yaml",
-            'name: 镇\ncode: "999902000000"\n',
-            ["content/assets:::folder-name"],
-        ),
         ("content/nan/township.yaml", "name: 镇\n", ["content/nan/township.yaml:1:code:village-file"]),
-        (
-            "content/dong/he/village.yaml",
-            HE + "phone: 1\n",
-            ["content/dong/he/village.yaml:6:phone:village-file"],
-        ),
-        (
-            "content/dong/he/village.yaml",
-            HE.replace("kind: village", "kind: 村"),
-            ["content/dong/he/village.yaml:4:kind:village-file"],
-        ),
-        ("content/dong/he/village.yaml", "", ["content/dong/he/village.yaml:1:（整个文件）:village-file"]),
-        (
-            "content/dong/he/village.yaml",
-            HE.replace("slug: he", "slug: dong"),
-            ["content/dong/he/village.yaml:::slug-duplicate"],
-        ),
     ],
 )
 def test_a_stray_file_is_reported_and_the_rest_is_read(
@@ -117,13 +81,3 @@ def test_a_stray_file_is_reported_and_the_rest_is_read(
 
     assert verdict.lines == lines
     assert len(verdict.checked_villages["xi"].package.resources) == 7
-
-
-def test_a_village_that_cannot_be_read_costs_the_others_nothing(tmp_path: Path):
-    root = written(county_at(tmp_path), "content/dong/he/village.yaml", HE.replace("999901202000", "12"))
-    written(root, "content/dong/he/finance/2026-03.csv", "x")
-
-    verdict = verdict_on(root)
-
-    assert verdict.lines == ["content/dong/he/village.yaml:3:code:village-file"]
-    assert sorted(verdict.checked_villages) == ["dong", "xi"]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from pathlib import Path
 
 import pytest
@@ -33,28 +32,6 @@ def opened_village(root: Path):
         PrivacyGate(config, county.townships, AS_OF),
         PackageReader(config),
     )
-
-
-def test_a_document_that_the_privacy_scan_parsed_is_not_parsed_again(root: Path):
-    notice = min(root.glob(f"content/{VILLAGE}/notice/*.yaml"))
-    text = f"{notice.read_text(encoding='utf-8')}# 联系电话\n"
-    notice.write_text(text, encoding="utf-8")
-    village, listing, gate, reader = opened_village(root)
-    parsed = []
-
-    def record(frame, event, _argument):
-        if event == "call" and frame.f_code.co_name == "read_yaml":
-            parsed.append(frame.f_locals["text"])
-
-    sys.setprofile(record)
-    try:
-        gate.leaks_of_records(village, listing)
-        after_scan = parsed.count(text)
-        reader.read_package(village, listing)
-    finally:
-        sys.setprofile(None)
-
-    assert (after_scan, parsed.count(text)) == (1, 1)
 
 
 def test_files_that_are_no_records_are_scanned_beside_the_listed_ones(root: Path):

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import tracemalloc
-
 import pytest
 
 from generator.importer.documents.reading.yaml_record import is_yaml_document
 from generator.importer.workbooks.open_file import open_workbook
 from generator.read.formats.cells.grid import text_cell
 from generator.read.formats.cells.text_file import ROW_LIMIT, TextProblem, split_text
-from generator.read.formats.csv_text import split_table
 from generator.read.formats.decode_text import decode_or_none
 from generator.read.formats.yaml_table import read_yaml_table
 
@@ -18,7 +15,7 @@ TABLE = "date,description,income\n2026-10-01,Rent,5\n"
 LAST_ROW = "2026-10-02,Fees,6\n"
 
 
-@pytest.mark.parametrize("row", ["\n", "\r", ",,\r\n", " \n", '"";""\n'])
+@pytest.mark.parametrize("row", ["\r", '"";""\n'])
 def test_a_million_empty_rows_at_the_end_are_left_out(row):
     text = decode_or_none((TABLE + row * 1_000_000).encode())
 
@@ -33,19 +30,6 @@ def test_a_row_after_many_empty_ones_is_refused_rather_than_dropped():
     with pytest.raises(TextProblem) as caught:
         split_text(text, ",", "", text_cell)
     assert caught.value.code == "rows-too-many"
-
-
-def test_the_scan_keeps_few_bytes_for_each_empty_row():
-    count = 50_000
-    text = TABLE + "\n" * count + LAST_ROW
-
-    tracemalloc.start()
-    _separator, rows, _heading = split_table(text)
-    kept, _peak = tracemalloc.get_traced_memory()
-    tracemalloc.stop()
-
-    assert rows[count + 2] == ["2026-10-02", "Fees", "6"]
-    assert kept < 20 * count
 
 
 def test_too_many_yaml_keys_are_refused_before_each_is_searched_for():

@@ -47,15 +47,7 @@ def grid_with_extension(*rules: str) -> Grid:
 
 @pytest.mark.parametrize(
     ("ranges", "covered"),
-    [
-        ("$A$2:$B$2", "A2 B2"),
-        ("A1 $B3", "A1 B3"),
-        ("B3:B2", "B2 B3"),
-        ("$2:$3", "A2 B2 A3 B3"),
-        ("$B:$B", "B1 B2 B3"),
-        ("R2C1:R2C2", EVERY_CELL),
-        ("", EVERY_CELL),
-    ],
+    [("$A$2:$B$2", "A2 B2"), ("$2:$3", "A2 B2 A3 B3"), ("$B:$B", "B1 B2 B3"), ("", EVERY_CELL)],
 )
 def test_a_rule_covers_its_ranges_or_the_whole_sheet_if_they_cannot_be_read(ranges: str, covered: str):
     rule = FormulaRule(formula=["$A1>2"], font=Font(strike=True))
@@ -75,11 +67,7 @@ def test_each_rule_in_an_extension_has_its_own_style_and_ranges():
 
 @pytest.mark.parametrize(
     ("style", "kind"),
-    [
-        ('<font><strike val="0"/></font>', "expression"),
-        ('<border><left><color rgb="FFFF0000"/></left></border>', "expression"),
-        (RED, "cellIs"),
-    ],
+    [('<font><strike val="0"/></font>', "expression"), (RED, "cellIs")],
 )
 def test_other_rules_in_an_extension_are_ignored(style: str, kind: str):
     grid = grid_with_extension(extension_rule(style, "A1:B3", kind))

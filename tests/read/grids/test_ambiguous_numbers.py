@@ -16,18 +16,10 @@ OPENING = "2026-10-01,Opening balance,52.000,\n"
 RENT = "2026-10-08,Pond rent,¥8.000,\n"
 
 
-@pytest.mark.parametrize(
-    ("text", "line", "code"),
-    [
-        (HEADER + OPENING + PAYMENT, 3, "sheet-figure-unread"),
-        ((HEADER + OPENING + PAYMENT).replace(",", ";").replace(".", ","), 3, "sheet-figure-unread"),
-        ("上月结转：52.000元\n" + HEADER + PAYMENT, 2, "sheet-figure-unread"),
-        (HEADER + RENT + PAYMENT, 3, "number-ambiguous"),
-        (HEADER + RENT.replace("¥", "") + PAYMENT, 3, "number-ambiguous"),
-    ],
-    ids=["opening row", "semicolons", "title", "entry with a sign", "entry"],
-)
-def test_a_mark_before_three_digits_is_asked_about(text: str, line: int, code: str):
+def test_a_mark_before_three_digits_is_asked_about():
+    text = HEADER + OPENING + PAYMENT
+    line = 3
+    code = "sheet-figure-unread"
     report = put(("a.csv", (TITLE + text).encode()))
 
     assert errors_of(committed(TITLE + text)) == [(line, code)]

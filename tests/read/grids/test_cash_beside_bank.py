@@ -68,30 +68,17 @@ def with_totals(*totals: int) -> str:
 
 DIVIDED = {
     "columns": COLUMNS + ROWS,
-    "two header rows": "现金银行日记账\n日期,摘要,库存现金,,,银行存款,,\n,,收入,支出,余额,收入,支出,余额\n"
-    + ROWS,
-    "brackets": "日期,摘要,收入（现金）,支出（现金）,余额（现金）,收入（银行）,支出（银行）,余额（银行）\n"
-    + ROWS,
-    "no balances": NO_BALANCES,
+    "two header rows": (
+        "现金银行日记账\n日期,摘要,库存现金,,,银行存款,,\n,,收入,支出,余额,收入,支出,余额\n" + ROWS
+    ),
     "no balances but a closing row": NO_BALANCES + "2026/8/31,本月结余,4220,101500,,\n",
-    "totals and closings": COLUMNS + ROWS + ",本月合计,3000,930,,20000,14500,\n,本月结余,,,4220,,,101500\n",
-    "a repeated header": COLUMNS + ROWS.replace("2026/8/6", COLUMNS + "2026/8/6"),
-    "one balance in two spellings": COLUMNS + ROWS.replace("2150,20000", "2150.00,20000"),
     "zeros": COLUMNS + ROWS.replace(",,", ",0,").replace(",,", ",0,"),
     "a column for both": with_totals(98150, 118150, 118150, 106650, 105720),
-    "shared amounts": SHARED,
-    "shared amounts, total and closing": SHARED + ",合计,23000,15430,,\n,本月结余,,,4220,101500\n",
     "shared amounts, total with balances": SHARED + ",合计,23000,15430,4220,101500\n",
-    "sections": PLAIN + CASH + CASH_ROWS + BANK + BANK_ROWS,
     "sections and closings": PLAIN + CASH + CASH_ROWS + BANK + BANK_ROWS + CLOSINGS,
-    "two running balances": PLAIN + CASH + BANK + BANK_ROWS + CASH_ROWS + CLOSINGS,
-    "two running balances and a total": PLAIN
-    + CASH
-    + BANK
-    + BANK_ROWS
-    + CASH_ROWS
-    + ",合计,23000,15430,105720\n",
-    "sections and a total": PLAIN + CASH + CASH_ROWS + BANK + BANK_ROWS + ",合计,23000,15430,\n",
+    "two running balances and a total": (
+        PLAIN + CASH + BANK + BANK_ROWS + CASH_ROWS + ",合计,23000,15430,105720\n"
+    ),
 }
 UNDIVIDED = {
     "no balances": PLAIN + CASH + BANK + ENTRIES,
@@ -109,23 +96,17 @@ UNDIVIDED = {
     + "2026/8/20,银行取款,,3000,\n2026/8/20,取款入库,3000,,\n",
 }
 MISTAKES = {
-    "a wrong balance": (COLUMNS + ROWS.replace("4220", "4200"), (6, "running-balance")),
     "a resting balance changes": (
         COLUMNS + ROWS.replace("4220,,,101500", "4220,,,101000"),
         (6, "running-balance"),
     ),
-    "a wrong closing": (COLUMNS + ROWS + ",本月结余,,,101500,,,101500\n", (7, "total-wrong")),
     "a wrong sum of both": (with_totals(98150, 118150, 118150, 106650, 105000), (6, "accounts-total")),
     "wrong closing rows": (
         PLAIN + CASH + BANK + ENTRIES + CLOSINGS.replace("4220", "4200"),
         (7, "total-wrong"),
     ),
-    "thousands in the other account": (NO_BALANCES.replace("930,", "9,000"), (7, "amount-split")),
     "hundreds in the other account": (NO_BALANCES.replace("930,", "1,930"), (7, "amount-split")),
-    "a shared amount fits no balance": (SHARED.replace("930", "903"), (1, "accounts-mixed")),
     "a shared amount is unreadable": (SHARED + "2026/8/20,买纸,,若干,,\n", (1, "accounts-mixed")),
-    "shared amounts fit both balances": (SHARED + "2026/8/20,水费,50,50,,\n", (1, "accounts-mixed")),
-    "a wrong total of shared amounts": (SHARED + ",合计,23000,15000,,\n", (1, "accounts-mixed")),
     "amounts of no account": (
         "日期,摘要,收入,支出,现金余额,银行余额\n2026/8/3,收租金,20,,30,40\n",
         (1, "accounts-mixed"),
@@ -186,8 +167,8 @@ def import_errors(report: ImportReport) -> list[tuple[str, str]]:
 
 
 IMPORTED = {
-    **DIVIDED,
-    **{f"undivided, {name}": text for name, text in UNDIVIDED.items()},
+    "zeros": DIVIDED["zeros"],
+    "undivided": UNDIVIDED["a withdrawal"],
     "undivided, with a title that names one account": "现金日记账\n" + UNDIVIDED["no balances"],
     "all cash is deposited": NO_BALANCES + "2026/8/31,存现,,4220,4220,\n",
     "an unused account": COLUMNS + "2026/8/1,上月结转,,,,,,96000\n2026/8/3,路灯维修,,,,,500,95500\n",

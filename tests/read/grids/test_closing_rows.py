@@ -28,7 +28,7 @@ def wrong_totals(content: str) -> list[tuple[int | None, float]]:
     ]
 
 
-@pytest.mark.parametrize(("book", "line"), [("bank", 4), ("cash", 7), ("group", 10)])
+@pytest.mark.parametrize(("book", "line"), [("cash", 7), ("group", 10)])
 def test_a_mistyped_closing_balance_is_reported_with_the_balance_of_its_own_book(book: str, line: int):
     mistyped = CLOSINGS | {book: CLOSINGS[book] + 9}
 

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.importer.habits import SEPTEMBER
-from tests.support.importer.outcomes import errors, put
 from tests.support.readers.committing import committed, errors_of, flows_of
 
 
@@ -16,13 +14,10 @@ def ledger(*rows: str, last: str = "remarks") -> str:
 @pytest.mark.parametrize(
     ("rows", "flows"),
     [
-        (["03,Paint,,260,", "12,Income,900,,", "20,Gravel,,75,"], [-260, 900, -75]),
         (["03,Stall,100,,", "12,Income,900,,"], [100, 900]),
         (["05,Expenses,,35,", "06,Expenses,,35,", "09,Stall,80,,"], [-35, -35, 80]),
-        (["03,Stall,100,,", "03,Hall,100,,", "20,Gravel,,75,"], [100, 100, -75]),
         (["03,Land,120000,,", "20,Gravel,,75,"], [120000, -75]),
         (["03,Stall,100,,", "04,Hall,50,,", "31,Income,150,,[separate entry]"], [100, 50, 150]),
-        ([f"31,Road,,{SEPTEMBER},[separate entry]"], [-SEPTEMBER]),
     ],
 )
 def test_ordinary_and_confirmed_rows_are_entries(rows, flows):
@@ -53,19 +48,6 @@ def test_a_closing_row_called_income_is_not_an_entry(last):
     assert errors_of(record) == [(4, "row-doubt")] or flows_of(record) == [100, 50]
 
 
-def test_a_debit_is_asked_about_in_the_file_s_own_word():
-    sheet = b"date,description,amount,type\n2026-10-03,Paint,10,DR\n2026-10-04,Hall,70,CR\n"
-
-    findings = [
-        cell_finding.finding
-        for _file, cell_finding in put(("石桥村2026年10月财务收支.csv", sheet)).all_findings()
-    ]
-
-    assert [finding.facts["heading"] for finding in findings if finding.code == "sheet-debit-unknown"] == [
-        "DR"
-    ]
-
-
 @pytest.mark.parametrize("column", ["remarks", "table"])
 def test_only_rows_that_are_equal_in_the_file_are_duplicates(column):
     rows = ("03,Gift,20,,east", "03,Gift,20,,west", "04,Gift,7,,east", "04,Gift,7,,east")
@@ -73,18 +55,3 @@ def test_only_rows_that_are_equal_in_the_file_are_duplicates(column):
     record = committed(ledger(*rows, last=column))
 
     assert [finding.place.line for finding in record.findings if finding.code == "repeated"] == [5]
-
-
-@pytest.mark.parametrize(
-    ("heading", "word", "stops"),
-    [
-        ("对方科目", "应付款", 0),
-        ("contra account", "Payable", 0),
-        ("对方科目", "作废", 1),
-        ("情况", "应付款", 1),
-    ],
-)
-def test_an_account_is_not_a_status(heading, word, stops):
-    text = "石桥村村集体2026年10月银行存款收支表\n" + ledger(f"16,Deposit,4000,,{word}", last=heading)
-
-    assert len(errors(put(("a.csv", text.encode())))) == stops

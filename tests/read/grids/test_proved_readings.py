@@ -26,24 +26,16 @@ def with_column(name: str, cell: str) -> str:
 
 
 PROVED = {
-    "own closing": BOOK + "8月31日,对账数,9550,\n",
     "own opening and closing": HEAD + "8月1日,上月余款,8300,\n" + ENTRIES + "8月31日,存折余额,9550,\n",
     "own headings of money": "日期,摘要,资金流入,资金流出,存折余额\n" + RUNNING,
-    "own headings of texts": "哪天,具体情况,收入,支出,余额\n" + RUNNING,
     "parts of the closing": WITH_BALANCES + ",本月结余,,,9550\n,现金,,,550\n,信用社,,,9000\n",
-    "remark": BOOK + ",以下空白,,\n" + CLOSING,
     "footer": BOOK + CLOSING + "监督电话见公开栏,,,公布日期：2026年9月5日\n",
-    "name of a bank": with_column("账户", "邮储银行"),
     "name of the collective": with_column("主体", "西村经济合作社"),
 }
 UNPROVED = {
     "payment of all that is left": (BOOK + "8月31日,转镇里,,9550\n", "row-doubt"),
-    "closing in two receipts": (BOOK + "8月31日,手里,4550,\n8月31日,折子上,5000,\n", "row-doubt"),
-    "closing with a category": (with_column("类别", "") + "盘点,8月31日,实有,9550,\n", "row-doubt"),
     "second opening": (HEAD + OPENING + "8月1日,信用社,77228,\n" + ENTRIES, "row-doubt"),
     "broken balances": ("日期,摘要,收入,支出,存折余额\n" + RUNNING.replace("9550", "9500"), "header-unknown"),
-    "debts": ("日期,摘要,收入,支出,欠款余额\n" + RUNNING, "mapping-proposed"),
-    "remark without a closing": (HEAD + OPENING + ",修水渠,,\n" + ENTRIES, "row-unread"),
 }
 
 

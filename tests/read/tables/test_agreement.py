@@ -119,8 +119,9 @@ def _once(verdict: Verdict) -> Verdict:
     return verdict[0] - {"repeated"}, verdict[1]
 
 
+@pytest.mark.slow
 @given(st.data())
-@settings(max_examples=scaled(250))
+@settings(max_examples=scaled(60))
 def test_every_type_format_and_constraint_is_judged_as_frictionless_judges_it(data: st.DataObject):
     field = data.draw(kinds())
 

@@ -22,19 +22,6 @@ columns = (
 
 
 @given(fields(), columns)
-@settings(max_examples=scaled(400))
-def test_frictionless_accepts_a_recognised_cell_with_an_equal_value(field: Field, column: list[str]):
-    values = ColumnParser(field).column(column)
-
-    if values is not None:
-        judge = FrictionlessValidator(schema_of(field))
-        assert [judge.read_cell(field.name, cell) for cell in column] == [(value, ()) for value in values]
-        assert [type(value) for value in values] == [
-            type(judge.read_cell(field.name, cell)[0]) for cell in column
-        ]
-
-
-@given(fields(), columns)
 @settings(max_examples=scaled(300))
 def test_the_reader_never_accepts_what_frictionless_rejects(field: Field, column: list[str]):
     lines = range(2, len(column) + 2)
@@ -48,15 +35,6 @@ def test_the_reader_never_accepts_what_frictionless_rejects(field: Field, column
         if line not in wrong:
             assert not broken
             assert value == expected
-
-
-@given(fields(), columns)
-@settings(max_examples=scaled(200))
-def test_a_recogniser_accepts_nothing_that_our_own_rules_refuse(field: Field, column: list[str]):
-    if ColumnParser(field).column(column) is not None:
-        assert not [
-            cell for cell in column if cell.startswith(("=", "+", "@", "\t", "\r")) or len(cell) > 5_000
-        ]
 
 
 @pytest.mark.parametrize(

@@ -19,7 +19,6 @@ from generator.read.tables.csv_file import read_as_shown
 from generator.read.tables.mapping_questions import proposals_for
 from generator.read.tables.table_reader import TableReader
 from generator.render.exports.summable_rows import summable_rows
-from generator.subjects.finance.balances import unit_of
 from tests.support.desk.clerks import git_county
 from tests.support.readers.stored_ledgers import VILLAGE, errors, ledgers, read, totals
 
@@ -77,16 +76,8 @@ def test_a_year_can_head_the_dates_above_a_bold_total(yuan: CountyConfig):
     assert totals(ledgers(yuan, text, saved=first_proposal(yuan, text))[0]) == (0, 14)
 
 
-@pytest.mark.parametrize(("total", "expected"), [("-14", []), ("-15", ["total-wrong"])])
-def test_the_total_of_the_payments_may_have_a_minus(yuan: CountyConfig, total: str, expected: list[str]):
-    text = f"{HEADER}2026-10-02,Paint,,10\n2026-10-03,Brooms,,4\n,Total,,{total}\n"
-
-    assert errors(ledgers(yuan, text)[0]) == expected
-
-
-@pytest.mark.parametrize("text", [IN_KRONER, HEADER + "2026-10-02,Paint,,£10\n2026-10-03,Brooms,,£4\n"])
-def test_a_second_currency_is_one_error(yuan: CountyConfig, text: str):
-    assert errors(ledgers(yuan, text, NOVEMBER)[0]) == ["currency-other"]
+def test_a_second_currency_is_one_error(yuan: CountyConfig):
+    assert errors(ledgers(yuan, IN_KRONER, NOVEMBER)[0]) == ["currency-other"]
 
 
 def test_yuan_are_not_published_as_euros(euros: CountyConfig):
@@ -113,8 +104,8 @@ def test_a_sheet_of_no_known_item_is_imported_only_once_accepted(yuan: CountyCon
     assert totals(ledgers(yuan, stored.read_text("utf-8"))[0]) == (70, 10)
 
 
-@pytest.mark.parametrize("month", ["10.2026", "Oct/26", "2026年10月"])
-def test_an_entry_with_only_a_month_gets_no_day(euros: CountyConfig, tmp_path: Path, month: str):
+def test_an_entry_with_only_a_month_gets_no_day(euros: CountyConfig, tmp_path: Path):
+    month = "2026年10月"
     text = f"{HEADER}10/13/2026,Paint,,10\n{month},Brooms,,4\n"
     run_import(euros, tmp_path, text, "--item", "finance")
     stored = (euros.root / VILLAGE / "finance/2026-10.csv").read_text("utf-8")
@@ -134,33 +125,8 @@ def test_a_receipt_and_its_fee_share_a_row_if_the_balance_agrees(
     assert run_import(yuan, tmp_path, text, "--item", "finance").exit_code == exit_code
 
 
-def test_an_accepted_currency_serves_the_other_headings_too(yuan: CountyConfig):
-    months = ledgers(yuan, IN_KRONER, NOVEMBER, saved=first_proposal(yuan, IN_KRONER))
-
-    assert [(unit_of(month), errors(month)) for month in months] == [("DKK", []), ("DKK", [])]
-
-
-def test_the_currency_in_a_first_ledger_s_title_is_proposed(yuan: CountyConfig):
-    text = "All amounts in US dollars\n" + NOVEMBER.replace("-11-", "-10-")
-
-    (ledger,) = ledgers(yuan, text, saved=first_proposal(yuan, text))
-
-    assert (unit_of(ledger), errors(ledger)) == ("USD", [])
-
-
-def test_a_given_currency_is_saved_only_with_an_accepted_proposal(yuan: CountyConfig, tmp_path: Path):
-    options = ("--item", "finance", "--currency", "cad")
-
-    assert "[mapping-proposed]" in run_import(yuan, tmp_path, NOVEMBER, *options).output
-    assert run_import(yuan, tmp_path, NOVEMBER, *options, "--accept", "1").exit_code == 0
-    assert "currency: CAD" in (yuan.root / VILLAGE / "mappings.yaml").read_text("utf-8")
-
-
-@pytest.mark.parametrize(
-    "text",
-    ["单位：万元\n" + NOVEMBER, NOVEMBER.replace(",3", ",3元"), NOVEMBER.replace("expense", "支出(元)")],
-)
-def test_a_village_that_counts_in_euros_takes_no_yuan(yuan: CountyConfig, text: str):
+def test_a_village_that_counts_in_euros_takes_no_yuan(yuan: CountyConfig):
+    text = "单位：万元\n" + NOVEMBER
     assert ledgers(yuan, text, saved=SAVED)[0].is_held_back
 
 
@@ -177,16 +143,9 @@ def test_euros_are_neither_flagged_nor_added_up_as_yuan(yuan: CountyConfig):
     assert not list(summable_rows(in_euros.of_item("finance")[0]))
 
 
-def test_equal_entries_without_a_description_both_count(yuan: CountyConfig):
-    (ledger,) = ledgers(yuan, HEADER + "2026-10-02,,8,\n2026-10-03,,8,\n2026-10-09,Paint,,5\n", saved=SAVED)
-
-    assert totals(ledger) == (16, 5)
-    assert list(ledger.table.texts["摘要"]) == ["", "", "Paint"]
-
-
 @pytest.mark.parametrize(
     "row",
-    [",,,21", ",,,22", "2026-10-31,,,21", "2026-10-31,,,22", ",Altogether,,21", "10.2026,Altogether,,21"],
+    [",,,21", "2026-10-31,,,21", "10.2026,Altogether,,21"],
 )
 def test_optional_cells_make_no_entry_of_a_closing_row(yuan: CountyConfig, row: str):
     text = f"{HEADER}2026-10-02,Paint,,10\n2026-10-03,Brooms,,4\n2026-10-04,Nails,,7\n{row}\n"

@@ -12,6 +12,7 @@ from generator.read.documents.document_file import read_document, read_published
 from generator.read.tables.csv_file import read_as_shown, read_csv
 from generator.read.tables.table_reader import TableReader
 from tests.support.counties import sample_config
+from tests.support.elections import read_election_text
 
 pytestmark = pytest.mark.slow
 
@@ -24,7 +25,6 @@ CANDIDATES = "".join(f"- {{姓名: 周某{chr(0x4E00 + number)}, 得票: 1}}\n" 
     [
         ("election", "2026.csv", f"姓名,得票{MORE_HEADINGS}\n甲春,30\n", "columns-too-many", 1),
         ("election", "2026.csv", "姓名,得票\n甲春,30\n" + "年度,2026\n" * 2000, "rows-too-many", 1),
-        ("election", "2026.yaml", f"候选人:\n{CANDIDATES}", "rows-too-many", 2001),
         (
             "village_rules",
             "2026.md",
@@ -33,7 +33,7 @@ CANDIDATES = "".join(f"- {{姓名: 周某{chr(0x4E00 + number)}, 得票: 1}}\n" 
             2,
         ),
     ],
-    ids=["columns", "rows", "yaml rows", "bytes"],
+    ids=["columns", "rows", "bytes"],
 )
 def test_a_published_document_stays_with_a_note(name: str, file: str, text: str, code: str, rows: int):
     item = sample_config().catalogue.versions[name][-1]
@@ -45,6 +45,12 @@ def test_a_published_document_stays_with_a_note(name: str, file: str, text: str,
     assert [finding.code for finding in read_document(*arguments)[2]] == [code]
     assert [note.code for note in notes] == ["shown-error"]
     assert max(map(len, parts.values())) == rows
+
+
+def test_a_yaml_tally_with_too_many_candidates_is_refused():
+    findings = read_election_text(f"候选人:\n{CANDIDATES}", "2026.yaml")[2]
+
+    assert [finding.code for finding in findings] == ["rows-too-many"]
 
 
 def test_a_published_ledger_stays_with_a_note():

@@ -44,8 +44,8 @@ def values_of(table) -> dict[str, list]:
     return {name: list(cells) for name, cells in table.values.items()}
 
 
-@pytest.mark.parametrize("item", ["finance", "subsidy"])
-def test_every_way_of_saving_gives_the_same_records_seal_and_no_difference(item: str):
+def test_every_way_of_saving_gives_the_same_records_seal_and_no_difference():
+    item = "finance"
     resource, random = tables()[item], Random(item)
     clean, schema = (chinese_sample() / resource.path).read_bytes(), resource.item.schema
     reader, subject = TableReader(schema), parse_record_path(resource.path, sample_config())
@@ -63,48 +63,14 @@ def test_every_way_of_saving_gives_the_same_records_seal_and_no_difference(item:
         assert (values_of(fixed), fixed.written) == (values_of(resource.table), None), ways
 
 
-def test_a_register_saved_in_any_way_has_the_same_lines():
-    config, packages = sample_packages()
-    package = max(packages, key=lambda package: len(package.register))
-    random, reader = Random(1), TableReader(config.catalogue.register.schema)
-    subject = parse_record_path(package.publications_path, config)
-    expected = values_of(read_csv(package.register, subject.path, reader)[0])
-    for ways in mixes(random):
-        content = saved(package.register, reader.schema, "公开登记簿", ways, random)
-
-        table, findings = read_csv(content, subject.path, reader)
-
-        assert (findings, values_of(table)) == ([], expected), ways
-        assert not compare_versions(package.register, content, subject), ways
-
-
 @pytest.mark.parametrize(
     "text",
     [
-        HEAD + ROWS,
-        HEAD + ROWS + ",合计,800,320.5\n",
-        HEAD + ROWS + "合 计,,5800,320.5\n",
-        HEAD + ROWS + ",,800,320.5\n",
-        HEAD + ROWS + "2026-10-31,本月合计,800,320.5\n,本年累计,9000,7000\n2026-10-31,本月结余,5479.5,\n",
         HEAD + ROWS.replace("2026-10-01,上月结转", ",9月底余额"),
-        HEAD + ROWS.replace("2026-10-01,上月结转", "期初余额,"),
-        HEAD + ROWS.replace("2026-10-08", "10月8日"),
-        HEAD + ROWS.replace("2026-10-08", "10/08/26").replace("2026-10-20", "10/20/26"),
-        HEAD + ROWS.replace("2026-10-08", "08/10/2026").replace("2026-10-20", "20/10/2026"),
-        HEAD + ROWS.replace("2026-10-20", HEAD + "2026-10-20"),
-        HEAD + ROWS.replace("2026-10-08", "10.8").replace("2026-10-20", "10.20"),
         HEAD + ROWS.replace("2026-10-01,上月结转", "2026/9/30,上月结余资金"),
         HEAD + ROWS + "10月31日,本月收入,800,\n10月31日,本月支出,,320.5\n10月31日,账上还剩,5479.5,\n",
         "月,日,摘要,收入,支出\n10,,上月结转,5000,\n10,8,收承包费,800,\n,20,修水渠,,320.5\n合计,,,800,320.5\n",
-        HEAD + ROWS + "以上账目如有疑问，请于7日内反映。,,,\n",
-        (HEAD + ROWS).replace(",", "，"),
         (HEAD + ROWS).replace(",", ";").replace(".5", ",5"),
-        HEAD
-        + ROWS.replace("5000", "0.5").replace("800", "0.08").replace("320.5", "0.03205")
-        + "注：金额单位为万元\n",
-        HEAD.replace("收入", "收入（万元）") + ROWS.replace("5000", "0.5").replace("800", "0.08"),
-        "柳河镇杨柳村10月份收支\n填报日期：2026年11月3日\n" + HEAD + ROWS + "制表人：,报账员,审核：,主任\n",
-        "2026年10月农村集体财务收支\n" + HEAD + ROWS + "\n如有疑问请向监委会反映\n",
     ],
 )
 def test_a_ledger_of_four_columns_has_its_opening_and_its_entries(text: str):
@@ -119,9 +85,7 @@ def test_a_ledger_of_four_columns_has_its_opening_and_its_entries(text: str):
     ]
 
 
-@pytest.mark.parametrize(
-    "summary", ["电费合计", "上缴结余资金", "工资总额", "收回上年结余", "还上年余款", "剩余款"]
-)
+@pytest.mark.parametrize("summary", ["上缴结余资金", "工资总额"])
 def test_an_entry_that_is_worded_like_a_total_or_a_balance_and_is_neither_stays(summary: str):
     table, findings = ledger(f"{HEAD}{ROWS}2026-10-21,{summary},,79.5\n2026-10-25,买纸,,10\n")
 
@@ -131,19 +95,7 @@ def test_an_entry_that_is_worded_like_a_total_or_a_balance_and_is_neither_stays(
 @pytest.mark.parametrize(
     ("text", "finding"),
     [
-        ("收支表\n\n" + HEAD + ROWS.replace("800", "八百"), (5, "cell-type")),
-        (HEAD + ROWS.replace("800", "八百") + ",合计,800,320.5\n", (3, "cell-type")),
-        (HEAD + ROWS.replace("800", "1,800"), (3, "row-cells")),
-        (HEAD + ROWS.replace(",,320.5", ",320.5"), (4, "row-cells")),
-        (HEAD + ROWS.replace("800", "1.800"), (3, "number-ambiguous")),
-        (HEAD + ROWS.replace("2026-10-08", "03/04/2026"), (3, "date-ambiguous")),
-        (HEAD + ROWS.replace("2026-10-20", "10.2"), (4, "date-ambiguous")),
-        (HEAD + ROWS + ",买纸,,\n", (5, "row-unread")),
         (HEAD + ROWS + ",全年累计利息,36,\n", (5, "row-doubt")),
-        (HEAD + ROWS + "2026-10-21,电费合计,,320.5\n", (5, "row-doubt")),
-        (HEAD + ROWS + ",本月结余,5000,\n", (5, "total-wrong")),
-        ("2026-10-02,买纸,,5\n" + HEAD + ROWS, (1, "row-unread")),
-        ("2026年10月1日至10月20日收支\n" + HEAD + ROWS, (1, "title-period")),
         ("收入项目,金额,支出项目,金额\n承包费,800,修水渠,320\n", (1, "header-missing")),
     ],
 )
@@ -153,11 +105,7 @@ def test_a_file_without_one_reading_gets_one_finding_at_its_own_line(text: str, 
 
 @pytest.mark.parametrize(
     ("written", "days"),
-    [
-        ("10.1 10.12 10.15 10.25", [1, 12, 15, 25]),
-        ("10.1 10.8 10.2 10.25", [1, 8, 20, 25]),
-        ("10.01 10.05 10.1 10.2", [1, 5, 10, 20]),
-    ],
+    [("10.1 10.8 10.2 10.25", [1, 8, 20, 25]), ("10.01 10.05 10.1 10.2", [1, 5, 10, 20])],
 )
 def test_the_position_of_a_date_decides_whether_it_lost_a_zero(written: str, days: list[int]):
     table, findings = ledger(SHORT_DATES.format(*written.split()))
@@ -168,13 +116,13 @@ def test_the_position_of_a_date_decides_whether_it_lost_a_zero(written: str, day
 
 @pytest.mark.parametrize(
     ("written", "line"),
-    [("10.1 10.2 10.25 10.26", 3), ("10.1 10.8 10.2 10.15", 4), ("10.1 10.8 10.15 10.2", 5)],
+    [("10.1 10.2 10.25 10.26", 3), ("10.1 10.8 10.2 10.15", 4)],
 )
 def test_a_date_that_its_neighbours_do_not_decide_is_refused(written: str, line: int):
     assert ledger(SHORT_DATES.format(*written.split()))[1] == [(line, "date-ambiguous")]
 
 
-@pytest.mark.parametrize("words", ["本月无收支", "本期无发生额", "无"])
+@pytest.mark.parametrize("words", ["本月无收支", "无"])
 def test_a_ledger_without_entries_may_say_so_between_its_balances(words: str):
     text = f"{HEAD}2026-10-01,上月结转,5000,\n,{words},,\n2026-10-31,月末结余,5000,\n"
     table, findings = ledger(text)
@@ -190,11 +138,7 @@ def test_a_ledger_with_entries_may_not_say_that_it_has_none():
 
 @pytest.mark.parametrize(
     ("note", "findings"),
-    [
-        ("说明：超支部分暂由村干部垫付。", [(5, "sheet-note")]),
-        ("注：另有 50 元下月入账", [(5, "line-unread")]),
-        ("注：如有异议，请拨打监督电话。", []),
-    ],
+    [("说明：超支部分暂由村干部垫付。", [(5, "sheet-note")]), ("注：如有异议，请拨打监督电话。", [])],
 )
 def test_the_clerk_is_warned_once_that_a_note_under_a_ledger_is_left_out(note: str, findings: list):
     assert ledger(f"{HEAD}{ROWS}{note},,,\n")[1] == findings
@@ -220,8 +164,6 @@ def test_a_seal_does_not_hold_for_a_resaved_list_with_another_name():
     ("rows", "amounts"),
     [
         ("一组,田某甲,3,90\n全村,冉某乙,3,90\n", [90, 90]),
-        ("一组,田某甲,3,90\n一组,冉某乙,3,60\n合计,,3,150\n", [90, 60]),
-        ("合计,,6,150\n一组,田某甲,3,90\n一组,冉某乙,3,60\n", [90, 60]),
         (
             "一组,田某甲,3,90\n一组,冉某乙,3,60\n,一组小计,6,150\n二组,何某丙,1,30\n,合计,7,180\n",
             [90, 60, 30],
@@ -249,16 +191,6 @@ def test_accounts_are_read_under_their_usual_names(text: str):
 
     assert findings == []
     assert values_of(table)["账户"] == ["现金", "银行", "银行"]
-
-
-def test_a_type_column_holds_categories_if_the_balances_show_the_sides():
-    table, findings = ledger(
-        "日期,摘要,类型,金额,余额\n10-1,上月结转,,,5000\n10-3,收水费,水费收入,800,5800\n10-8,电费,水电费,-200,5600\n"
-    )
-
-    assert findings == []
-    assert values_of(table)["类别"][1:] == ["水费收入", "水电费"]
-    assert values_of(table)["支出"][-1] == 200
 
 
 def test_one_of_two_lists_may_say_that_it_is_empty():

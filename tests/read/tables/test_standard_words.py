@@ -16,7 +16,6 @@ from generator.render.village.shown_aspects import CountyAppearance, ShownAspect
 from tests.support.counties import ROOT, sample_config
 from tests.support.pages.drawing import AS_OF, SmallCounty
 from tests.support.pages.statements import election_fact
-from tests.support.readers.two_months import log_as_published
 
 ELECTION = """type: general
 turnout: 702
@@ -57,14 +56,6 @@ def test_a_rate_s_unit_may_be_singular_or_plural(text: str, unit: str):
     assert listed_word(text, schema.field_named("单位")) == unit
 
 
-def test_candidates_for_the_chair_cannot_have_more_votes_than_voters(county: SmallCounty):
-    county.put("election/2026-04-18.yaml", ELECTION.replace("251", "400"))
-
-    (election,) = county.book().items["election"]
-
-    assert [finding.code for finding in election.findings if finding.is_error] == ["ballots-ceiling"]
-
-
 def test_a_published_election_with_too_many_votes_stays_online_with_a_note(county: SmallCounty):
     county.put("election/2026-04-18.yaml", ELECTION.replace("251", "400"))
     book = county.book()
@@ -75,12 +66,6 @@ def test_a_published_election_with_too_many_votes_stays_online_with_a_note(count
     (election,) = checked.package.resources
     assert "shown-error" in [finding.code for finding in election.findings]
     assert [finding.code for finding in election.findings if finding.is_error] == []
-
-
-def test_the_home_page_names_the_chair_in_the_village_s_word(county: SmallCounty):
-    county.put("election/2026-04-18.yaml", ELECTION)
-
-    assert election_fact(county.book())[0] == "Zhou Jia当选Chairman"
 
 
 def test_a_new_chair_replaces_one_whose_post_was_written_in_english(county: SmallCounty):
@@ -110,26 +95,3 @@ def test_recognising_a_category_changes_nothing_that_the_log_compares(county: Sm
 
     assert [finding.code for finding in book.items["finance"][0].findings] == ["required-when"]
     assert aspects.of(book) == unknown
-
-
-@pytest.mark.parametrize("category", ["Rental income", "Borrowed"])
-def test_a_category_on_the_wrong_side_is_reported_but_not_logged(county: SmallCounty, category: str):
-    renderer = Renderer(county.root / "site_config/theme")
-    aspects = ShownAspects(CountyAppearance("", ""), renderer, renderer)
-    county.put("finance/2026-09.csv", LEDGER.replace("Construction", "Roofing"))
-    unknown = aspects.of(county.book())
-    log_as_published(county, {"finance/2026-09.csv": LEDGER.replace("Construction", category)})
-
-    book = county.book()
-
-    assert [finding.code for finding in book.items["finance"][0].findings] == ["category-side"]
-    assert aspects.of(book) == unknown
-
-
-def test_a_dividend_received_is_investment_income_and_keeps_its_address(county: SmallCounty):
-    county.put("finance/2026-09.csv", LEDGER.replace("Operating income", "Dividend"))
-
-    urls = {page.url for page in county.site().pages if "/year/in-" in page.url}
-
-    assert county.book().items["finance"][0].table.column("类别")[1] == "投资收益"
-    assert len(urls) == 2

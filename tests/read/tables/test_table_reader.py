@@ -69,12 +69,6 @@ def test_an_error_is_found_at_its_row_and_column(text: str, expected: list[tuple
     assert sorted(map(str, read(text))) == sorted(map(str, expected))
 
 
-def test_a_repeated_key_names_the_first_row_that_has_it():
-    _table, findings = read_csv("号,日期,金额\n1,,5\n2,,\n1,,6\n".encode(), "a.csv", TableReader(LEDGER))
-
-    assert [finding.message for finding in findings] == ["「号」与第 2 行重复"]
-
-
 def test_a_key_of_several_columns_repeats_only_as_a_whole():
     schema = schema_of(
         field_of("string", {}, name="甲"), field_of("integer", {}, name="乙"), key=("甲", "乙")

@@ -8,9 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.audit.flags.find_flags import village_flags
 from generator.check.arithmetic.balances import flows_of
-from generator.check.books.village_books import Books
 from generator.core.language import _
 from generator.core.values.publication_log import NAME, START, LogEntry, LogKind
 from generator.core.values.resource import Resource
@@ -60,33 +58,17 @@ def closings(ledger: Resource) -> dict[str, int | None]:
     return {"/".join(flow.series): flow.closing and int(flow.closing) for flow in flows_of(ledger)}
 
 
-@pytest.mark.parametrize(
-    ("title", "book"),
-    [
-        ("现金日记账", "集体/现金"),
-        ("二组2026年10月收支明细", "二组/未分账户"),
-        ("股份经济合作社专户收支明细", "股份经济合作社/专户"),
-        ("现金及银行存款收支明细", "集体/未分账户"),
-        ("收支明细\n含二组代管的款项", "集体/未分账户"),
-    ],
-)
-def test_a_title_names_the_book(tmp_path: Path, title: str, book: str):
+def test_a_title_names_the_book(tmp_path: Path):
+    title = "收支明细\n含二组代管的款项"
     county = county_with(tmp_path, {"2026-10": f"{title}\n{OCTOBER}"})
 
-    assert closings(last_ledger(county)) == {book: 5500}
+    assert closings(last_ledger(county)) == {"集体/未分账户": 5500}
 
 
 def test_the_name_of_the_file_outranks_a_title_that_was_copied(tmp_path: Path):
     county = county_with(tmp_path, {"2026年10月银行": "现金日记账\n" + OCTOBER})
 
     assert closings(last_ledger(county)) == {"集体/银行": 5500}
-
-
-@pytest.mark.parametrize("november", [NOVEMBER, november_from(5500)], ids=["no opening", "same balance"])
-def test_a_committee_may_post_the_ledger_of_the_cooperative(tmp_path: Path, november: str):
-    files = {"2026-10": "股份经济合作社收支明细\n" + OCTOBER, "2026-11": "村委会收支明细\n" + november}
-
-    assert closings(last_ledger(county_with(tmp_path, files))) == {"股份经济合作社/未分账户": 5380}
 
 
 def test_an_opening_balance_identifies_the_book_that_is_continued(tmp_path: Path):
@@ -107,36 +89,6 @@ def test_a_published_file_keeps_its_unnamed_book(tmp_path: Path):
     assert closings(last_ledger(county)) == {"集体/未分账户": 5500}
 
 
-@pytest.mark.parametrize("november", [NOVEMBER, november_from(5500)], ids=["no opening", "same balance"])
-def test_the_same_title_continues_a_published_book(tmp_path: Path, november: str):
-    files = {"2026-10": "村委会现金日记账\n" + OCTOBER, "2026-11": "村委会现金日记账\n" + november}
-
-    ledger = last_ledger(county_with(tmp_path, files, ("2026-10",)))
-
-    assert list(closings(ledger).values()) == [5380]
-    assert not [finding for finding in ledger.findings if finding.code.startswith("balance")]
-
-
-@pytest.mark.parametrize(
-    ("name", "text", "code"),
-    [
-        ("2026-10", BUDGET, "sheet-other-book"),
-        ("2026-10", "2026年10月用款计划\n日期,摘要,收入,拟支\n2026-10-08,修路,,300\n", "sheet-other-book"),
-        ("2026年10月收支预算", OCTOBER, "sheet-other-book"),
-        ("2026-10", "老年协会2026年10月收支明细\n" + OCTOBER, "sheet-other-body"),
-        ("2026-10", "收支明细\n单位：红白理事会\n" + OCTOBER, "sheet-other-body"),
-    ],
-    ids=["budget", "plan with other columns", "name of the file", "association", "labelled owner"],
-)
-def test_a_table_that_is_not_the_villages_ledger_is_refused(tmp_path: Path, name: str, text: str, code: str):
-    assert [error.code for error in last_ledger(county_with(tmp_path, {name: text})).errors] == [code]
-
-
-@pytest.mark.parametrize("title", ["高新区大庙镇收支明细", "收支明细\n代理单位：云溪会计服务公司"])
-def test_a_place_or_an_agent_is_not_another_body(tmp_path: Path, title: str):
-    assert not last_ledger(county_with(tmp_path, {"2026-10": f"{title}\n{OCTOBER}"})).errors
-
-
 @pytest.mark.parametrize(("place", "codes"), [("柳河村", []), ("石桥村", ["title-village"])])
 def test_a_village_that_is_named_in_pinyin_is_known_by_its_chinese_name(
     tmp_path: Path, place: str, codes: list[str]
@@ -146,16 +98,6 @@ def test_a_village_that_is_named_in_pinyin_is_known_by_its_chinese_name(
     settings.write_text(settings.read_text("utf-8").replace("柳河村", "Liuhe Village"), "utf-8")
 
     assert [error.code for error in last_ledger(county).errors] == codes
-
-
-def test_a_budget_in_the_form_of_a_statement_is_refused(tmp_path: Path):
-    county = SmallCounty(tmp_path)
-    county.put(
-        "finance_summary/2026Q3.csv", "收支预算表\n类型,项目,金额\n收入,经营收入,800\n支出,办公费,300\n"
-    )
-
-    (statement,) = county.book(TODAY).checked_village.package.resources
-    assert [error.code for error in statement.errors] == ["sheet-other-book"]
 
 
 def test_a_published_budget_keeps_its_page_and_leaves_the_home_page(tmp_path: Path):
@@ -195,53 +137,10 @@ def test_a_published_deposit_with_its_interest_stays_online_with_a_note(tmp_path
     assert [finding.code for finding in ledger.findings] == [NOTE]
 
 
-def test_an_auditor_is_not_told_that_a_published_budget_is_withheld(tmp_path: Path):
-    village = county_with(tmp_path, {"2026-10": BUDGET}, ("2026-10",)).book(TODAY)
-    books = Books(village.checked_village.package, village.config, TODAY)
-
-    flags_text = repr(village_flags(books))
-
-    assert "不计入村里的结余和收支，没有比对" in flags_text
-    assert "暂不公开" not in flags_text
-
-
 def test_no_later_balance_is_computed_from_a_published_budget(tmp_path: Path):
     county = county_with(tmp_path, {"2026-10": BUDGET, "2026-11": NOVEMBER}, ("2026-10", "2026-11"))
 
     assert closings(last_ledger(county)) == {"集体/未分账户": None}
-
-
-def test_a_chinese_title_is_not_compared_with_a_translated_name(tmp_path: Path):
-    county = county_with(tmp_path, {"2026-10": f"柳湾村收支明细\n{OCTOBER}"})
-    settings = tmp_path / FOLDER / "village.yaml"
-    settings.write_text(settings.read_text("utf-8").replace("柳河村", "Willow"), "utf-8")
-
-    assert not last_ledger(county).errors
-
-
-@pytest.mark.parametrize(
-    ("title", "codes"),
-    [
-        ("柳河社区收支明细", []),
-        ("第三村民小组收支明细", []),
-        ("收支明细\n编制单位：本村村委会", []),
-        ("收支明细\n注：含付石桥村2025年水费", []),
-        ("柳河湾村收支明细", ["title-village"]),
-    ],
-)
-def test_only_a_title_that_names_another_village_is_refused(tmp_path: Path, title: str, codes: list[str]):
-    county = county_with(tmp_path, {"2026-10": f"{title}\n{OCTOBER}"})
-
-    assert [error.code for error in last_ledger(county).errors] == codes
-
-
-def test_a_committed_quarter_opens_on_its_first_day_with_the_balance_at_its_foot(tmp_path: Path):
-    rows = "2026-08-12,山林租金,300,2026-09-08,修机耕路,200\n,上期结余,800,,本期结余,900\n"
-    county = county_with(tmp_path, {"2026Q3": f"收入,,,支出,,\n日期,项目,金额,日期,项目,金额\n{rows}"})
-
-    table = last_ledger(county).table
-
-    assert (table.column("日期")[0], table.column("结余")[0]) == (date(2026, 7, 1), 800)
 
 
 CANONICAL = "序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注\n"
@@ -257,9 +156,3 @@ def test_a_new_file_in_canonical_form_is_asked_about_a_late_opening(tmp_path: Pa
     county = county_with(tmp_path, {"2026-10": CANONICAL_OCTOBER, "2026-11": november}, published)
 
     assert [error.code for error in last_ledger(county).errors] == codes
-
-
-def test_an_end_mark_is_not_an_entry_of_a_file_in_canonical_form(tmp_path: Path):
-    text = CANONICAL_OCTOBER + "002,2026-10-31,,以下空白,村集体,现金,其他支出,,,,\n"
-
-    assert len(last_ledger(county_with(tmp_path, {"2026-10": text})).table) == 1

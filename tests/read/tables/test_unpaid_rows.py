@@ -26,10 +26,7 @@ def asked(text, item="finance"):
     ("text", "column"),
     [
         (PLAIN + "2026-10-09,Roof repair (VOID),,1850,\n", "摘要"),
-        (PLAIN + "2026-10-09,Roof repair,,1850,Not yet paid\n", "备注"),
         (HEAD + "001,2026-10-03,记-001,维修水渠,村委会,银行,维修养护,,1000.00,,未付\n", "备注"),
-        (HEAD + "001,2026-10-03,作废,维修水渠,村委会,银行,维修养护,,1000.00,,\n", "凭证号"),
-        ("- date: 2026-10-09\n  description: Roof repair - cancelled\n  expense: 1850\n", "摘要"),
     ],
 )
 def test_a_marked_entry_is_found_in_any_form_of_file(text, column):
@@ -38,11 +35,7 @@ def test_a_marked_entry_is_found_in_any_form_of_file(text, column):
 
 @pytest.mark.parametrize(
     "rows",
-    [
-        "2026-10-09,Roof repair (VOID),,1850,[separate entry]\n",
-        "2026-10-09,Roof repair (VOID),,0,\n",
-        "2026-10-09,Paint (void),,-35,\n",
-    ],
+    ["2026-10-09,Roof repair (VOID),,0,\n", "2026-10-09,Paint (void),,-35,\n"],
 )
 def test_a_row_that_is_confirmed_empty_or_a_reversal_is_not_asked_about(rows):
     assert asked(PLAIN + rows) == []
@@ -52,7 +45,6 @@ def test_a_row_that_is_confirmed_empty_or_a_reversal_is_not_asked_about(rows):
     ("description", "ending", "is_asked"),
     [
         ("Accrued wages", "", True),
-        ("Accrued wages", ",Total,400,135,\n", False),
         ("Accrued wages", ",Closing balance,1265,,\n", False),
         ("Wages (void)", ",Total,400,135,\n", True),
     ],

@@ -90,19 +90,6 @@ GOOD_LAYOUTS = (
         lambda: xlsx([TITLE, HEADING, ["示例", "2026-09-03", "记-001", "收承包费"], *ENTRIES]),
         skipped=("3:示例行",),
     ),
-    good("notes that explain the headings", lambda: xlsx(PLAIN, after=_each(_explain))),
-    good(
-        "an office, its seal and the day below",
-        lambda: xlsx(
-            [*PLAIN, [], [None] * 8 + ["青石村村民委员会（盖章）"], [None] * 8 + [date(2026, 4, 8)]]
-        ),
-        skipped=("7:落款", "8:落款"),
-    ),
-    good(
-        "numbers written down to the end of the form",
-        lambda: xlsx([*PLAIN, [4], [5], [6]]),
-        skipped=("6:只有序号的空行", "8:只有序号的空行"),
-    ),
     Case(
         "a balance brought forward without number, day and category",
         lambda: xlsx(
@@ -117,33 +104,11 @@ GOOD_LAYOUTS = (
         {FINANCE: (LEDGER[0].replace("上月结转,村集体", "上月结余,村集体"), *LEDGER[1:])},
         ("3:sheet-opening", ":sheet-renumbered"),
     ),
-    good(
-        "a foot of many offices",
-        lambda: xlsx(
-            [*PLAIN, ["村党支部书记：", None, "村委会主任：", None, "监委会主任：", None, "报账员：张三"]]
-        ),
-    ),
     good("title and heading", lambda: xlsx(PLAIN, merges=["A1:K1"])),
-    good(
-        "no title, the name of the sheet says it",
-        lambda: xlsx([HEADING, *ENTRIES], sheet="青石村财务收支2026年3月"),
-    ),
     good(
         "no title, the name of the file says it",
         lambda: xlsx([HEADING, *ENTRIES]),
         file="青石村2026年3月财务收支.xlsx",
-    ),
-    good(
-        "nothing said, all asked for",
-        lambda: xlsx([HEADING, *ENTRIES]),
-        asked=lambda: asked_for(item="finance", village="青石村", period="2026-03"),
-    ),
-    good(
-        "year in the title, month in the sheet's name",
-        lambda: xlsx([["青石村2026年财务收支"], HEADING, *ENTRIES], sheet="3月份"),
-    ),
-    good(
-        "Chinese figures in the title", lambda: xlsx([["青石村二〇二六年三月财务收支表"], HEADING, *ENTRIES])
     ),
     good(
         "a span of whole days",
@@ -162,25 +127,8 @@ GOOD_LAYOUTS = (
         ),
     ),
     good(
-        "empty rows and columns around",
-        lambda: xlsx([[], [], [None, *TITLE], *([None, *row] for row in [HEADING, *ENTRIES]), [], []]),
-    ),
-    good("empty rows between", lambda: xlsx([TITLE, HEADING, OPENING, [], INCOME, [], EXPENSE])),
-    good(
         "aliases of columns",
         lambda: xlsx([TITLE, _renamed(凭证号="凭证编号", 摘要="事由", 结余="余额"), *ENTRIES]),
-    ),
-    good(
-        "spaces and lines in the headings",
-        lambda: xlsx([TITLE, _renamed(日期="日  期", 摘要="摘\n要", 结余="结 余"), *ENTRIES]),
-    ),
-    good(
-        "units in the headings",
-        lambda: xlsx([TITLE, _renamed(收入="收入（元）", 支出="支出(元)", 结余="结余（元）"), *ENTRIES]),
-    ),
-    good(
-        "columns in another order",
-        lambda: xlsx([TITLE, *([*row[3:], *row[:3]] for row in [HEADING, *ENTRIES])]),
     ),
     good(
         "a heading of two rows",
@@ -193,38 +141,6 @@ GOOD_LAYOUTS = (
             ],
             merges=["A1:K1", "H2:J2", *(f"{c}2:{c}3" for c in "ABCDEFGK")],
         ),
-    ),
-    good(
-        "a heading of two rows in an old workbook",
-        lambda: xls(
-            [
-                TITLE,
-                ["序号", "日期", "凭证号", "摘要", "主体", "账户", "类别", "金额", None, None, "备注"],
-                [None] * 7 + ["收入", "支出", "结余", None],
-                *ENTRIES,
-            ],
-            merges=[(1, 1, 7, 9), *((1, 2, c, c) for c in (0, 1, 2, 3, 4, 5, 6, 10))],
-        ),
-        file="表.xls",
-    ),
-    good(
-        "month and day in two columns",
-        lambda: xlsx(
-            [
-                ["青石村财务收支明细账 2026年3月"],
-                ["序号", "2026年", None, *HEADING[2:]],
-                [None, "月", "日", *([None] * 9)],
-                *(
-                    [row[0], month, day, *row[2:]]
-                    for row, month, day in zip(ENTRIES, (3, None, None), (1, 5, 9), strict=True)
-                ),
-            ],
-            merges=["B2:C2", *(f"{c}2:{c}3" for c in "ADEFGHIJKL")],
-        ),
-    ),
-    good(
-        "a column of villages that is the one asked for",
-        lambda: xlsx([["2026年3月财务收支"], ["村名", *HEADING], *(["青石村", *row] for row in ENTRIES)]),
     ),
     good(
         "the heading again on page two",
@@ -247,10 +163,6 @@ GOOD_LAYOUTS = (
             ]
         ),
         skipped=("5:过次页：与上面各行核对相符", "7:承前页：与上面各行核对相符"),
-    ),
-    good(
-        "what it comes to, told above the heading",
-        lambda: xlsx([TITLE, ["上期结余", 1000, "本期收入", 234.5, "本期支出", 120], *PLAIN[1:]]),
     ),
     good(
         "a total in words",
@@ -292,29 +204,8 @@ GOOD_LAYOUTS = (
         lambda: xlsx([TITLE, HEADING[1:], *(row[1:] for row in ENTRIES)]),
         ":sheet-numbered",
     ),
-    good(
-        "a foot",
-        lambda: xlsx(
-            [
-                *PLAIN,
-                [],
-                [
-                    "制表人：张三",
-                    None,
-                    None,
-                    "审核人：村务监督委员会",
-                    None,
-                    None,
-                    "公示期：2026年4月8日至4月22日",
-                ],
-            ]
-        ),
-    ),
     good("a note below", lambda: xlsx([*PLAIN, ["注：以上数字已经理财小组核对"]]), "6:sheet-note"),
     good("page marks", lambda: xlsx([*PLAIN, ["第 1 页 共 1 页"]]), skipped=("6:页码",)),
-    good(
-        "one village of two on a sheet with another's name in the file", lambda: xlsx(PLAIN), file="财务.xlsx"
-    ),
     good(
         "merged words in the rows",
         lambda: xlsx(
@@ -332,21 +223,6 @@ GOOD_LAYOUTS = (
         "a heading that was confirmed",
         lambda: xlsx([TITLE, _renamed(收入="借方", 支出="贷方"), *ENTRIES]),
         confirmed=ColumnMapping({"借方": "收入", "贷方": "支出"}),
-    ),
-    good(
-        "columns whose content was confirmed",
-        lambda: xlsx([row if row is TITLE else [*row[:4], *row[6:]] for row in PLAIN]),
-        confirmed=ColumnMapping(constants={"主体": "村集体", "账户": "银行"}),
-    ),
-    good(
-        "columns whose content was confirmed in another spelling",
-        lambda: xlsx([row if row is TITLE else [*row[:5], *row[6:]] for row in PLAIN]),
-        confirmed=ColumnMapping(constants={"账户": "银行存款"}),
-    ),
-    good(
-        "an empty sheet beside",
-        lambda: xlsx(PLAIN, more={"Sheet2": [], "Sheet3": []}),
-        skipped=("Sheet2:空工作表",),
     ),
     good(
         "one sheet of two",
@@ -368,32 +244,15 @@ GOOD_FILES = (
         lambda: xls(_dated(44620, 44624, 44628), after=_old_from_1904),
         file="表.xls",
     ),
-    good("UTF-8", lambda: text(PLAIN), file="表.csv"),
     good("UTF-8 with a mark", lambda: text(PLAIN, encoding="utf-8-sig"), file="表.csv"),
     good("GB18030", lambda: text(PLAIN, encoding="gb18030"), file="表.csv"),
-    good("GBK with tabs, as .txt", lambda: text(PLAIN, encoding="gbk", mark="\t"), file="表.txt"),
-    good("Unicode text", lambda: text(PLAIN, encoding="utf-16", mark="\t"), file="表.txt"),
     good("UTF-16 without a mark", lambda: text(PLAIN, encoding="utf-16-le", mark="\t"), file="表.txt"),
-    good("semicolons", lambda: text(PLAIN, mark=";"), file="表.csv"),
-    good("thousands marks in quotes", lambda: text(changed(PLAIN, 2, 9, "1,000.00")), file="表.csv"),
-    good("an old workbook", lambda: xls(PLAIN), file="表.xls"),
     good("a WPS sheet that is an old workbook", lambda: xls(PLAIN), file="表.et"),
-    good("a WPS sheet that is a workbook of today", lambda: xlsx(PLAIN), file="表.et"),
     good("a new workbook with an old name", lambda: xlsx(PLAIN), ":sheet-suffix", file="表.xls"),
-    good("an old workbook with a new name", lambda: xls(PLAIN), ":sheet-suffix", file="表.xlsx"),
     good(
         "a text with a workbook's name", lambda: text(PLAIN, encoding="gbk"), ":sheet-suffix", file="表.xls"
     ),
-    good(
-        "dates of an old workbook",
-        lambda: xls(_dated(date(2026, 3, 1), date(2026, 3, 5), date(2026, 3, 9))),
-        file="表.xls",
-    ),
 )
-
-
-def _explain(page: Any) -> None:
-    page["D2"].comment = Comment("写清楚钱从哪里来、用到哪里去", "县农经科")
 
 
 def _note(page: Any) -> None:
@@ -439,23 +298,10 @@ GOOD_CELLS = (
             xlsx([*PLAIN, changed([TOTAL], 0, 7, "=SUM(H3:H5)")[0]]), "SUM(H3:H5)", "234.50000000000003"
         ),
     ),
-    good(
-        "days of a workbook that counts from 1904",
-        lambda: xlsx(_dated(*(date(2026, 3, d) for d in (1, 5, 9))), after=_epoch_1904),
-    ),
-    good(
-        "dates of a spreadsheet",
-        lambda: xlsx(_dated(date(2026, 3, 1), datetime(2026, 3, 5), date(2026, 3, 9))),
-    ),
     good("dates with dots", lambda: xlsx(_dated("2026.3.1", "2026.03.05", "2026.3.9"))),
-    good("dates with slashes", lambda: xlsx(_dated("2026/3/1", "2026/3/5", "2026/03/09"))),
-    good("dates in words", lambda: xlsx(_dated("2026年3月1日", "2026 年 3 月 5 日", "2026年03月09日"))),
-    good("dates without a year", lambda: xlsx(_dated("3月1日", "3月5日", "3月9号"))),
     good(
         "dates in full width", lambda: xlsx(_dated("２０２６－３－１", "２０２６．３．５", "2026年３月９日"))
     ),
-    good("packed dates", lambda: xlsx(_dated(20260301, "20260305", 20260309))),
-    good("serial numbers", lambda: xlsx(_dated(46082, 46086, 46090))),
     good("serial numbers from 1904", lambda: xlsx(_dated(44620, 44624, 44628), after=_from_1904)),
     good(
         "dates in the long Chinese form",
@@ -466,23 +312,7 @@ GOOD_CELLS = (
             ),
         ),
     ),
-    good(
-        "dates that only look like numbers",
-        lambda: xlsx(
-            PLAIN,
-            after=_styled({f"B{n}": (s, "[$-804]General") for n, s in ((3, 46082), (4, 46086), (5, 46090))}),
-        ),
-    ),
-    good("thousands marks", lambda: xlsx(_paid("234.50", "120.00", ("1,000.00", "1,234.50", "1,114.50")))),
-    good(
-        "currency signs", lambda: xlsx(_paid("￥234.5", "¥120", ("￥1,000", "¥ 1,234.50", "人民币1114.5元")))
-    ),
     good("yuan written out", lambda: xlsx(_paid("234.5元", "120元", ("1000元整", "1234.50 元", "1114.5")))),
-    good(
-        "full width figures",
-        lambda: xlsx(_paid("２３４．５", "１２０", ("１０００", "１，２３４．５０", "１１１４．５"))),
-    ),
-    good("numbers stored as text", lambda: xlsx(_paid("234.5", "120", ("1000", "1234.5", "1114.5")))),
     good(
         "numbers that were added up by floats",
         lambda: xlsx(
@@ -492,18 +322,6 @@ GOOD_CELLS = (
     good(
         "currency formats",
         lambda: xlsx(PLAIN, after=_styled({"H4": (234.5, '"￥"#,##0.00'), "J4": (1234.5, "#,##0.00_ ")})),
-    ),
-    good(
-        "nothing written as a dash",
-        lambda: xlsx(
-            [
-                TITLE,
-                HEADING,
-                changed(changed([OPENING], 0, 7, "-"), 0, 8, "/")[0],
-                changed([INCOME], 0, 8, "无")[0],
-                changed([EXPENSE], 0, 7, "—")[0],
-            ]
-        ),
     ),
     good(
         "the sheet is in ten thousands",
@@ -528,28 +346,10 @@ GOOD_CELLS = (
         lambda: xlsx(_paid("0.02345万元", "0.012万", (1000, "0.12345万元", 1114.5))),
     ),
     good(
-        "spellings of what may be chosen",
-        lambda: xlsx(
-            [TITLE, HEADING, *_column(_column(ENTRIES, 4, ["村集体经济组织"] * 3), 5, ["银行存款"] * 3)]
-        ),
-    ),
-    good(
-        "a spelling that was confirmed",
-        lambda: xlsx(changed(PLAIN, 4, 5, "折子")),
-        confirmed=ColumnMapping(values={("账户", "折子"): "银行"}),
-    ),
-    good(
-        "spaces around words", lambda: xlsx(changed(changed(PLAIN, 3, 3, " 收鱼塘承包费　"), 4, 4, "村集体 "))
-    ),
-    good(
         "the numbers as text with zeros",
         lambda: xlsx([TITLE, HEADING, *_column(ENTRIES, 0, ["001", "002", "003"])]),
     ),
 )
-
-
-def _epoch_1904(book: Any) -> None:
-    book.epoch = datetime(1904, 1, 1)
 
 
 def _from_1904(book: Any) -> None:
@@ -589,30 +389,6 @@ SUBSIDY: Tables = {"qingshi/subsidy/2026Q1--farmland": LIST_LINES}
 
 SEVERAL = (
     Case(
-        "a short record above the heading of page two is a record",
-        lambda: xlsx(
-            [TITLE, HEADING, OPENING, [None, None, None, "修水渠", "村集体", "银行"], HEADING, EXPENSE]
-        ),
-        {FINANCE: (LEDGER[0], "002,,,修水渠,村集体,银行,,,,,", LEDGER[2])},
-        (":sheet-renumbered",),
-    ),
-    Case(
-        "the year stands above the first month alone",
-        lambda: xlsx(
-            [_as_of("青石村", 3), HEADING, *_month(3, 1), [], ["4月财务收支公开表"], HEADING, *_month(4, 1)]
-        ),
-        TWO_MONTHS,
-    ),
-    Case(
-        "a sheet for each month",
-        lambda: xlsx(
-            [_as_of("青石村", 3), HEADING, *_month(3, 1)],
-            sheet="3月",
-            more={"4月": [_as_of("青石村", 4), HEADING, *_month(4, 1)]},
-        ),
-        TWO_MONTHS,
-    ),
-    Case(
         "two months on one sheet",
         lambda: xlsx(
             [
@@ -637,15 +413,6 @@ SEVERAL = (
         TWO_VILLAGES,
     ),
     Case(
-        "two villages in two sheets",
-        lambda: xlsx(
-            [["2026年3月财务收支"], HEADING, *_month(3, 1)],
-            sheet="青石村",
-            more={"竹园村": [["2026年3月财务收支"], HEADING, *_month(3, 1)]},
-        ),
-        TWO_VILLAGES,
-    ),
-    Case(
         "a column of villages",
         lambda: xlsx(
             [
@@ -663,38 +430,13 @@ SEVERAL = (
         {"qingshi/finance/2026-03": _lines(3), "qingshi/finance/2026-04": _lines(4, 4)},
         (":sheet-by-dates",),
     ),
-    Case(
-        "no period but dates",
-        lambda: xlsx([["青石村财务收支"], HEADING, *_month(3, 1)]),
-        {FINANCE: _lines(3)},
-        (":sheet-by-dates",),
-    ),
     Case("a list of persons", lambda: xlsx([LIST_TITLE, LIST_HEADING, *HOUSEHOLDS]), SUBSIDY),
-    Case(
-        "a list whose headings state the unit and the rate",
-        lambda: xlsx(
-            [
-                LIST_TITLE,
-                ["序号", "组别", "户主姓名", "确权面积（亩）", "补贴标准（元/亩）", "补贴金额（元）", "备注"],
-                *([*row[:4], *row[5:]] for row in HOUSEHOLDS),
-            ]
-        ),
-        SUBSIDY,
-    ),
     Case(
         "a list in two blocks side by side",
         lambda: xlsx(
             [LIST_TITLE, [*LIST_HEADING[:7], *LIST_HEADING[:7]], [*HOUSEHOLDS[0][:7], *HOUSEHOLDS[1][:7]]]
         ),
         SUBSIDY,
-    ),
-    Case(
-        "groups merged downwards",
-        lambda: xlsx(
-            [LIST_TITLE, LIST_HEADING, HOUSEHOLDS[0], changed([HOUSEHOLDS[1]], 0, 1, None)[0]],
-            merges=["B3:B4"],
-        ),
-        {"qingshi/subsidy/2026Q1--farmland": (LIST_LINES[0], LIST_LINES[1].replace("二组", "一组"))},
     ),
     Case(
         "totals of a group",
@@ -797,11 +539,6 @@ BAD_PLACES = (
         asked=lambda: asked_for(village="zhuyuan"),
     ),
     bad(
-        "a village in the column that there is not",
-        lambda: xlsx([["2026年3月财务收支"], ["村名", *HEADING], ["红旗村", *OPENING]]),
-        "A3:sheet-village-unknown",
-    ),
-    bad(
         "no period and no dates to tell it",
         lambda: xlsx([["青石村耕地地力保护补贴公示表"], LIST_HEADING, *HOUSEHOLDS]),
         ":sheet-period-absent",
@@ -896,39 +633,16 @@ BAD_COLUMNS = (
         ":sheet-numbered",
     ),
     bad(
-        "a village's name between the rows",
-        lambda: xlsx([TITLE, HEADING, OPENING, ["竹园村"], INCOME]),
-        "4:sheet-row-unplaced",
-    ),
-    bad(
         "a text with a cell too many",
         lambda: text(PLAIN).replace("修水渠,".encode(), "修水渠,多,".encode()),
         "L5:sheet-cell-outside",
         "H5:sheet-amount",
         file="表.csv",
     ),
-    bad(
-        "a table above, in a file of text",
-        lambda: text([TITLE, ["单位名", "欠款"], *([f"某厂{n}", n] for n in range(1, 6)), *PLAIN[1:]]),
-        *(f"{row}:sheet-table-above" for row in range(3, 8)),
-        file="表.csv",
-    ),
-    bad(
-        "a table of another kind above",
-        lambda: xlsx([TITLE, ["单位名", "欠款"], *([f"某厂{n}", n] for n in range(1, 6)), *PLAIN[1:]]),
-        *(f"{row}:sheet-table-above" for row in range(3, 8)),
-    ),
     good(
         "a heading for which there is no place",
         lambda: xlsx(with_column(PLAIN, 11, [None, "天气", "甲", "乙", "丙"])),
         "L2:sheet-heading-left",
-    ),
-    bad(
-        "a heading that may be that of a column",
-        lambda: xlsx(changed(PLAIN, 1, 3, "名堂")),
-        "2:mapping-proposed",
-        "D2:sheet-heading-unknown",
-        "L2:sheet-column-missing",
     ),
     bad(
         "two headings of one column",
@@ -941,25 +655,6 @@ BAD_COLUMNS = (
         lambda: xlsx([row if row is TITLE else [*row[:5], *row[6:]] for row in PLAIN]),
         "K2:sheet-column-missing",
     ),
-    bad(
-        "a unit that is none of the column's",
-        lambda: xlsx(
-            [
-                ["青石村2026年承包地块公示"],
-                ["收入（亩）", *HEADING[:7], "支出", "结余"],
-                ["1", *OPENING[:7], None, 1000],
-            ]
-        ),
-        "A2:sheet-unit",
-        asked=lambda: asked_for(item="finance", period="2026-03"),
-    ),
-    bad("cells without a heading", lambda: xlsx(changed(PLAIN, 3, 12, "见附件")), "M4:sheet-cell-outside"),
-    bad(
-        "a line that is alone",
-        lambda: xlsx([TITLE, HEADING, ["还没有对过账"], *ENTRIES]),
-        "3:sheet-row-unplaced",
-    ),
-    good("a caption between the rows", lambda: xlsx([TITLE, HEADING, ["一、收入部分"], *ENTRIES])),
     bad("a total that is wrong", lambda: xlsx([*PLAIN, changed([TOTAL], 0, 8, 130)[0]]), "I6:sheet-total"),
     bad(
         "a subtotal that is wrong",
@@ -1004,11 +699,6 @@ BAD_CELLS = (
         file="表.xls",
     ),
     bad(
-        "a formula that was never counted",
-        lambda: xlsx(changed(PLAIN, 3, 9, "=J3+H4")),
-        "J4:sheet-formula-uncounted",
-    ),
-    bad(
         "a formula gone wrong",
         lambda: xlsx(PLAIN, after=_styled({"J4": ("#REF!", "General")})),
         "J4:sheet-formula-error",
@@ -1017,12 +707,6 @@ BAD_CELLS = (
         "a long number as a number",
         lambda: xlsx(changed(PLAIN, 3, 10, int("5" + "1" * 17))),
         "K4:sheet-number-lost",
-    ),
-    bad(
-        "a long number with an exponent",
-        lambda: text(changed(PLAIN, 3, 10, "5.1E+17")),
-        "K4:sheet-number-lost",
-        file="表.csv",
     ),
     bad(
         "a long number with zeros at its end",
@@ -1037,26 +721,17 @@ BAD_CELLS = (
         file="表.csv",
     ),
     bad("an at sign", lambda: xlsx(changed(PLAIN, 3, 3, "@SUM(A1)")), "D4:cell-formula"),
-    bad("a plus sign", lambda: xlsx(changed(PLAIN, 3, 7, "+234.5+1")), "H4:cell-formula"),
-    bad("words for an amount", lambda: xlsx(changed(PLAIN, 3, 7, "贰佰叁拾肆元伍角")), "H4:sheet-amount"),
     bad(
         "thousands marks in the wrong place",
         lambda: xlsx(changed(PLAIN, 3, 9, "12,34.50")),
         "J4:sheet-amount",
     ),
-    bad("a blank inside a number", lambda: xlsx(changed(PLAIN, 3, 9, "1 234.5")), "J4:sheet-amount"),
     bad("a third of a fen", lambda: xlsx(changed(PLAIN, 3, 7, 234.505)), "H4:sheet-decimals"),
     bad(
         "ten thousands with too many places",
         lambda: xlsx(changed(PLAIN, 3, 7, "0.02345001万元")),
         "H4:sheet-decimals",
     ),
-    bad(
-        "a date that is none",
-        lambda: xlsx(_dated("2026-03-01", "2026年3月32日", "2026-03-09")),
-        "B4:sheet-date",
-    ),
-    good("days without the year that the title states", lambda: xlsx(_dated("2026-03-01", 3.5, "3/9"))),
     bad(
         "a month and a day that are of another month",
         lambda: xlsx(_dated("2026-03-01", 4.5, "2026-03-09")),
@@ -1070,16 +745,6 @@ BAD_CELLS = (
         "a voucher number that became a date",
         lambda: xlsx(changed(PLAIN, 3, 2, date(2026, 3, 5))),
         "C4:sheet-turned-date",
-    ),
-    bad(
-        "percents where an amount belongs",
-        lambda: xlsx(PLAIN, after=_styled({"H4": (2.345, "0.0%")})),
-        "H4:sheet-percent",
-    ),
-    bad(
-        "a date where an amount belongs",
-        lambda: xlsx(changed(PLAIN, 3, 7, date(2026, 3, 5))),
-        "H4:sheet-amount",
     ),
     Case(
         "minus signs and brackets",

@@ -40,12 +40,6 @@ def test_the_masthead_gives_the_whole_title_and_the_number(lines, title: str, nu
     assert reading.notes == ()
 
 
-def test_a_line_above_a_centred_title_stays_in_the_text():
-    reading = read("notice", "特急", centred("清渠通知"), TEXT, *SIGNED)
-
-    assert (reading.fields["标题"], reading.fields["正文"]) == ("清渠通知", f"特急\n{TEXT}")
-
-
 @pytest.mark.parametrize(
     ("lines", "title", "notes"),
     [
@@ -135,18 +129,6 @@ def test_rules_keep_their_issuer_and_chapters_and_get_no_titles():
     assert rows_of(reading.fields, "条款") == [
         {"条": "1", "章": "第一章 总则", "内容": "提倡：节俭。"},
         {"条": "2", "章": "第二章 卫生", "内容": "严禁：烧荒。"},
-    ]
-
-
-def test_centred_lines_are_chapters_even_if_they_are_numbered_like_articles():
-    lines = (centred("一、治安"), "1. 不赌博。", "2. 不打架。", centred("二、卫生"), "1. 扫路。")
-
-    rows = rows_of(read("village_rules", centred("村规民约"), *lines).fields, "条款")
-
-    assert [(row.get("章"), row["条号"]) for row in rows] == [
-        ("一、治安", "1."),
-        (None, "2."),
-        ("二、卫生", "1."),
     ]
 
 

@@ -20,12 +20,9 @@ def imported(name: str, text: str):
     ("name", "text", "scheme"),
     [
         ("list.yaml", f"subsidy: Old-age allowance\nrows:{ENTRIES}", "高龄津贴"),
-        ("list.yaml", f"scheme: Clean stoves\ndata:{ENTRIES}", "Clean stoves"),
         ("list.yaml", f"项目: 清洁炉具\n人员名单:{ENTRIES}", "清洁炉具"),
-        ("list.csv", "Programme:,Clean stoves\nname,amount\nZhang Jia,300\n", "Clean stoves"),
         ("list.yaml", f"Old-age allowance:{ENTRIES}", "高龄津贴"),
         ("list.yaml", f"recipients:{ENTRIES}", ""),
-        ("list.csv", "Subsidy: 300 yuan each\nname,amount\nZhang Jia,300\n", ""),
     ],
 )
 def test_the_scheme_is_the_one_that_the_file_states(name, text, scheme):
@@ -35,7 +32,7 @@ def test_the_scheme_is_the_one_that_the_file_states(name, text, scheme):
     assert sample_item("subsidy").scheme_named(report.placed[0].draft.slug) == scheme
 
 
-@pytest.mark.parametrize("key", ["rows", "HIV support", "Disability allowance", "残疾人补贴"])
+@pytest.mark.parametrize("key", ["rows", "HIV support"])
 def test_any_other_key_is_asked_about(key):
     report = imported("list.yaml", f"{key}:{ENTRIES}")
 

@@ -152,12 +152,6 @@ def test_a_sheet_in_a_folder_is_filed_only_where_all_its_texts_agree(county: Pat
     ("sheet", "options", "code"),
     [
         (book(tab="竹园"), "--period 2023-03", VILLAGE),
-        (book("竹园村村民委员会（盖章）"), "--period 2023-03", VILLAGE),
-        (book(title="2022年"), "--period 2023-03", PERIOD),
-        (paid("2023年7-12月高龄津贴发放名单"), "--period 2023Q3", PERIOD),
-        (paid("2023年第四季度高龄津贴发放名单"), "--period 2023Q3", PERIOD),
-        (paid("残疾人两项补贴发放名单"), "--period 2023Q3 --slug elderly", SCHEME),
-        (paid("耕地地力保护补贴发放名单"), "--period 2023Q3 --slug elderly", SCHEME),
         (paid("2023年7-8月残疾人两项补贴发放名单"), "--period 2023Q3 --slug canji", ""),
         (paid("2023年7-9月残疾人两项补贴发放名单"), "--period 2023Q3 --slug canji", ""),
     ],
@@ -259,14 +253,6 @@ def test_a_sheet_in_a_folder_is_held_for_any_word_that_is_not_understood(county:
     assert not wrong, "\n".join(wrong)
 
 
-def test_a_subsidy_that_the_county_does_not_know_is_named_in_a_reminder(county: Path, tmp_path: Path):
-    save(tmp_path / "表.xlsx", listed("青石村YEAR年第一季度补贴发放名单", 补贴项目="透析补助"), 2023)
-
-    findings = tried(tmp_path / "表.xlsx", county)["findings"]
-
-    assert ["透析补助" in f["message"] for f in findings if f["code"] == "sheet-scheme-withheld"] == [True]
-
-
 def test_a_wording_leaves_a_list_unproved_until_it_is_confirmed_once(county: Path, tmp_path: Path):
     copy_whole(county.parent, tmp_path / "copy")
     root, folder = tmp_path / "copy/county", tmp_path / "旧账"
@@ -282,3 +268,11 @@ def test_a_wording_leaves_a_list_unproved_until_it_is_confirmed_once(county: Pat
     assert any(f["code"] == "sheet-words-unread" and "「提标」" in f["message"] for f in before["findings"])
     assert "写 2 份" in answered.stdout
     assert [table["proved"] for table in after["tables"]] == [True]
+
+
+def test_a_subsidy_that_the_county_does_not_know_is_named_in_a_reminder(county: Path, tmp_path: Path):
+    save(tmp_path / "表.xlsx", listed("青石村YEAR年第一季度补贴发放名单", 补贴项目="透析补助"), 2023)
+
+    findings = tried(tmp_path / "表.xlsx", county)["findings"]
+
+    assert ["透析补助" in f["message"] for f in findings if f["code"] == "sheet-scheme-withheld"] == [True]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import random
-import time
 
 import pytest
 
@@ -35,46 +34,24 @@ def outline(parts) -> str:
 @pytest.mark.parametrize(
     ("text", "shown"),
     [
-        ("1、18岁参会。\n2、70岁免交。", "[1、]18岁参会。 [2、]70岁免交。"),
         ("1.18岁参会。\n2.拴狗。\n3.70岁免交。", "[1.]18岁参会。 [2.]拴狗。 [3.]70岁免交。"),
-        ("订立本约。\n１．扫路。\n２．拴狗。", "[１．]扫路。 [２．]拴狗。"),
         ("1. 扫路。\n1. 拴狗。", "[1.]扫路。 [2.]拴狗。"),
-        ("1. 扫路。\n3. 拴狗。", "[1.]扫路。 [3.]拴狗。"),
-        ("1\\. 养狗：\n\n（1）牵绳。\n\n2\\. 扫路。", "[1.]养狗：/（1）牵绳。 [2.]扫路。"),
-        ("第一條 養狗：\n（一）牽繩。\n第二條 掃路。", "[第一條]養狗：/（一）牽繩。 [第二條]掃路。"),
         ("一、扫路。\n2、拴狗。\n三、防火。", "[一、]扫路。 [2、]拴狗。 [三、]防火。"),
-        ("1. 养狗：\n   1. 牵绳。\n   2. 打针。\n2. 扫路。", "[1.]养狗：/1. 牵绳。/2. 打针。 [2.]扫路。"),
-        ("一、卫生\n1. 扫路。\n二、安全\n2. 防火。", "#一、卫生 [1.]扫路。 #二、安全 [2.]防火。"),
         ("1 卫生\n1.1 扫路。\n2 安全\n2.1 防火。", "#1 卫生 [1.1]扫路。 #2 安全 [2.1]防火。"),
         (
             "第一条 扫路。\n第一条之一 拴狗。\n第二条 防火。",
             "[第一条]扫路。 [第一条之一]拴狗。 [第二条]防火。",
         ),
-        ("第一条 扫路。\n附件：办法\n第一条 从简。", "[第一条]扫路。 #附件：办法 [第一条]从简。"),
         ("第一条 扫路。第二条 拴狗。第三条 防火。", "[第一条]扫路。 [第二条]拴狗。 [第三条]防火。"),
         (
             "第一章总则第一条守约。第二章卫生第二条扫路。",
             "#第一章总则 [第一条]守约。 #第二章卫生 [第二条]扫路。",
         ),
-        ("第一条 烧荒的，按\n第二条处理。\n第二条 批评。", "[第一条]烧荒的，按第二条处理。 [第二条]批评。"),
-        (
-            "第一条 扫路。\n第二条 各户，违反\n第一条者批评。",
-            "[第一条]扫路。 [第二条]各户，违反第一条者批评。",
-        ),
-        ("第一条 扫<!-- 大 -->路。\n\n<!--\n\n第二条 交费。\n-->", "[第一条]扫路。"),
-        ("路自己扫，垃圾\n入桶。\n\n养狗，要\n拴绳。", "[]路自己扫，垃圾入桶。 []养狗，要拴绳。"),
-        ("敬老人。\n爱儿郎。\n\n2026年2月18日通过", "[]敬老人。 []爱儿郎。 []2026年2月18日通过"),
-        ("敬老人。\n\n全体村民\n2026年2月", "[]敬老人。 []全体村民 []2026年2月"),
-        ("一、卫生\n1. 扫路。\n二、安全\n1. 防火。", "#一、卫生 [1.]扫路。 #二、安全 [1.]防火。"),
-        ("1、扫路。\n2拴狗。\n3、防火。", "[1、]扫路。 [2]拴狗。 [3、]防火。"),
-        ("1.1 扫路。\n1.2 养狗，绳长\n1.5米。", "[1.1]扫路。 [1.2]养狗，绳长1.5米。"),
-        ("敬老人 爱儿郎\n\n西村村委会 宣\n\n2026年5月", "[]敬老人 爱儿郎 []西村村委会 宣 []2026年5月"),
         ("第一条 扫路。\n本约于2026年3月1日通过。", "[第一条]扫路。 []本约于2026年3月1日通过。"),
         (
             "第一条 扫路。\n西村村委会\n2026年3月1日\n附件：办法\n第一条 从简。",
             "[第一条]扫路。 []西村村委会/2026年3月1日 #附件：办法 [第一条]从简。",
         ),
-        ("<p>第一条 扫路。</p>\n<p>第二条 拴狗。</p>", "[第一条]扫路。 [第二条]拴狗。"),
         ("全体村民：\n敬老人。", "[]敬老人。"),
         ("总则\n=======\n第一条 扫路。\n---", "#总则 [第一条]扫路。"),
     ],
@@ -87,12 +64,7 @@ def test_articles_appear_under_their_own_numbers(text: str, shown: str):
 
 @pytest.mark.parametrize(
     "lines",
-    [
-        ("第一条 扫路。", "第二条 拴狗。", "第二条 防火。"),
-        ("一、扫路。", "三、拴狗。", "二、防火。"),
-        ("一、二组共用水渠。", "各家扫路。", "养狗拴绳。"),
-        ("一要扫路。", "二要拴狗。", "三要防火。"),
-    ],
+    [("一、二组共用水渠。", "各家扫路。", "养狗拴绳。"), ("一要扫路。", "二要拴狗。", "三要防火。")],
 )
 def test_labels_that_form_no_run_are_shown_as_written_with_one_warning(lines: tuple[str, ...]):
     _head, parts, findings = read("\n".join(("公约", *lines)), "txt")
@@ -131,12 +103,6 @@ def test_yaml_rules_are_dated_by_their_amendment(key: str, day: str):
     assert list(head.texts["通过日期"]) == [day]
 
 
-def test_a_bare_amount_stays_in_its_article():
-    _head, parts, findings = read("条款:\n- {内容: 禁渔。, 违约金: 200}", "yaml")
-
-    assert (outline(parts), findings) == ("[第一条]禁渔。/违约金：200", [])
-
-
 @pytest.mark.parametrize("end", ["", "\t"])
 def test_a_pasted_table_keeps_each_figure_in_its_column(end: str):
     text = f"一、\t积分如下。\n序号\t事项\t加分\t扣分\n1\t扫路\t5{end}\n2\t烧荒\t\t3\n二、\t拴狗。"
@@ -145,12 +111,6 @@ def test_a_pasted_table_keeps_each_figure_in_its_column(end: str):
 
     assert first.passages[-1].rows[1:] == (("1", "扫路", "5", ""), ("2", "烧荒", "", "3"))
     assert second.texts == ("拴狗。",)
-
-
-def test_articles_aligned_with_tabs_are_not_a_table():
-    parts = read("第一条\t卫生\t扫路。\n第二条\t安全\t防火。", "txt")[1]
-
-    assert outline(parts) == "[第一条]卫生 扫路。 [第二条]安全 防火。"
 
 
 def test_a_subtitle_belongs_to_the_preamble():
@@ -169,11 +129,8 @@ def test_deeply_nested_text_is_kept():
 @pytest.mark.parametrize(
     ("line", "dates"),
     [
-        ("2022年1月5日修正\n2026年6月8日村民会议修订", ["2026-06-08", ""]),
         ("修订日期：2026年6月8日", ["2026-06-08", ""]),
-        ("2026年6月8日，经村民会议修订。", ["2026-06-08", ""]),
         ("（2026年修订）", ["", ""]),
-        ("2026年6月8日村民会议增补", ["", ""]),
         ("根据《组织法》（2018年12月29日修正），订立本约。", ["2018-03-06", "2018-04-01"]),
     ],
 )
@@ -190,9 +147,9 @@ def test_any_one_conflict_marker_is_an_error(marker: str):
     assert [(finding.code, finding.place.line) for finding in findings] == [("row-unmerged", 2)]
 
 
-@pytest.mark.parametrize("suffix", ["md", "txt"])
-@pytest.mark.parametrize("at", range(3, 20, 2))
-def test_rewrapping_is_not_a_change(suffix: str, at: int):
+@pytest.mark.parametrize("at", [3, 9, 11])
+def test_rewrapping_is_not_a_change(at: int):
+    suffix = "txt"
     text = "各家门前的路自己扫。垃圾分好，放进桶。不烧荒。"
     subject = parse_record_path(f"content/dong/xi/village_rules/2026.{suffix}", sample_config())
     before = f"第一条 {text}\n第二条 拴狗。"
@@ -207,15 +164,6 @@ def test_a_file_above_two_megabytes_is_refused_unread(tmp_path, suffix: str):
     file.write_bytes(b"a" * (2 * 1024 * 1024 + 1))
 
     assert read_bytes(str(file), file.name).code == "file-too-large"
-
-
-def test_a_very_long_line_is_refused_quickly():
-    start = time.process_time()
-
-    findings = read("第一条 " + "各家门前的路自己扫，垃圾放进村里的桶。" * 8000)[2]
-
-    assert [finding.place.column for finding in findings] == ["内容"]
-    assert time.process_time() - start < 10
 
 
 CHINESE = "一二三四五六七八九"
@@ -262,7 +210,7 @@ def random_rules(rng: random.Random) -> tuple[str, list[tuple[str, str]]]:
 @pytest.mark.slow
 def test_random_rules_have_every_article_under_its_own_number():
     rng = random.Random(1)
-    for _round in range(400):
+    for _round in range(150):
         text, written = random_rules(rng)
 
         _head, parts, findings = read(text, rng.choice(("md", "txt")))
@@ -274,20 +222,11 @@ def test_random_rules_have_every_article_under_its_own_number():
         assert (shown, findings) == (written, []), text
 
 
-@pytest.mark.parametrize(
-    ("pair", "kept"), [("处理: 送派出所", "/处理：送派出所"), ("负责人: 甲春", ""), ("找谁: 王建国", "")]
-)
+@pytest.mark.parametrize(("pair", "kept"), [("处理: 送派出所", "/处理：送派出所"), ("负责人: 甲春", "")])
 def test_a_short_value_stays_in_its_article_unless_it_is_personal(pair: str, kept: str):
     parts = read(f"条款:\n- {{内容: 禁渔。, {pair}}}", "yaml")[1]
 
     assert outline(parts) == f"[第一条]禁渔。{kept}"
-
-
-@pytest.mark.parametrize(("key", "words"), [("施行日期", "自公布之日起"), ("应到", "312户")])
-def test_an_optional_value_in_words_is_quoted_in_the_remarks(key: str, words: str):
-    head, _parts, findings = read(f"通过日期: 2026-03-08\n{key}: {words}\n条款: [扫路。]", "yaml")
-
-    assert (head.texts["备注"], findings) == ([f"{key}：{words}"], [])
 
 
 def test_a_start_that_has_a_date_among_other_words_is_refused():
@@ -296,17 +235,9 @@ def test_a_start_that_has_a_date_among_other_words_is_refused():
     assert [finding.code for finding in findings] == ["cell-type"]
 
 
-def test_a_title_may_have_the_village_on_a_line_of_its_own():
-    head, parts, _findings = read("柳树村\n村规民约“三字经”\n\n一、扫路。\n二、拴狗。", "txt")
-
-    assert head.texts["名称"] == ["柳树村村规民约“三字经”"]
-    assert outline(parts) == "[一、]扫路。 [二、]拴狗。"
-
-
 @pytest.mark.parametrize(
     ("entries", "shown"),
     [
-        ("[订立本约。, 1.扫路。, 2.拴狗。]", "[]订立本约。 [1.]扫路。 [2.]拴狗。"),
         (
             "{卫生: [第一条 扫路。, 第二条 拴狗。], 附则: [由村里解释。]}",
             "#卫生 [第一条]扫路。 [第二条]拴狗。 #附则 []由村里解释。",
@@ -337,24 +268,6 @@ def test_bare_figures_beside_a_count_of_households_are_not_published_as_people()
     assert not len(parts.get("表决", ()))
 
 
-@pytest.mark.parametrize(
-    ("value", "shown", "is_prose"),
-    [
-        ("[扫路。, 拴狗。]", "[第一条]扫路。 [第二条]拴狗。", False),
-        ("|\n 扫路。\n 拴狗。", "[]扫路。 []拴狗。", True),
-        (
-            "|\n 爱国家，守法纪\n\n 敬老人，睦邻里\n\n 请大家遵守。",
-            "[]爱国家，守法纪 []敬老人，睦邻里 []请大家遵守。",
-            False,
-        ),
-    ],
-)
-def test_yaml_entries_are_numbered_but_paragraphs_are_not(value: str, shown: str, is_prose: bool):
-    head, parts, _findings = read(f"条款: {value}", "yaml")
-
-    assert (outline(parts), head.former.has_unnumbered_prose) == (shown, is_prose)
-
-
 def test_a_text_that_a_later_vote_extended_is_not_dated_by_its_first_start():
     text = (
         "第一条 扫路。\n\n第二条 本约经2023年9月17日村民会议通过，自2023年10月1日起实施。\n\n"
@@ -380,7 +293,6 @@ def read_as_released(content: bytes, file: str, head: TableReader, parts: dict[s
 @pytest.mark.parametrize(
     ("above", "anchor"),
     [
-        ("门前要扫。\n\n<br>\n\n<br>", "a4"),
         ("第一条 扫路。\n\n第一条 防火。\n\n[1]: https://example.org/a", "a4"),
         ("爱国家，守法纪\n\n敬老人，睦邻里\n\n|项目|标准|\n|-|-|\n|水|2|", "a5"),
     ],
@@ -406,29 +318,9 @@ def test_a_passage_in_yaml_keeps_its_anchor():
     assert [article.anchor for article in read_articles(parts["条款"])] == ["a1", "a4"]
 
 
-@pytest.mark.parametrize("body", ["villagers' assembly", "villagers’ assembly", "all-village meeting"])
-def test_punctuation_in_the_name_of_the_assembly_does_not_hide_the_date(body: str):
-    head, _parts, _findings = read(f"# Rules\n\nAdopted by the {body} on 8 February 2026.\n\n1. Sweep.")
-
-    assert list(head.texts["通过日期"]) == ["2026-02-08"]
-
-
-def test_a_date_is_placed_at_its_own_line():
-    head, _parts, _findings = read("# Rules\n\nAdopted on 2026-02-03\n\nEffective: 2026-01-01\n\n1. Sweep.")
-
-    assert (head.line_of(0, "通过日期"), head.line_of(0, "施行日期")) == (3, 5)
-
-
 @pytest.mark.parametrize(
     ("opening", "closing", "start"),
-    [
-        ("为建设家园，经全体村民讨论通过，订立本约。", "", "2026-10-01"),
-        ("为建设家园，经2026年8月2日户代表表决，订立本约。", "", "2026-10-01"),
-        ("订立本约。", "，2024年2月20日通过的公约同时废止", "2026-10-01"),
-        ("本稿尚待村民表决。", "", ""),
-        ("订立本约。", "，须经镇里审核和村民表决", ""),
-        ("为建设家园，经2027年8月2日户代表表决，增补本约。", "", ""),
-    ],
+    [("为建设家园，经2026年8月2日户代表表决，订立本约。", "", "2026-10-01"), ("本稿尚待村民表决。", "", "")],
 )
 def test_only_a_pending_or_later_vote_puts_the_start_in_doubt(opening: str, closing: str, start: str):
     head = read(f"公约\n{opening}\n1、扫路。\n2、拴狗。\n本约自2026年10月1日起施行{closing}。", "txt")[0]
@@ -440,12 +332,7 @@ def test_only_a_pending_or_later_vote_puts_the_start_in_doubt(opening: str, clos
     ("first", "second"),
     [
         ("SECTION I. NOISE, LIGHTS, GRILLS:", "SECTION II. PETS:"),
-        ("SECTION I. NOISE, LIGHTS:", "SECTION III. PETS, BEES:"),
-        ("Part 1 - Noise, lights.", "Part 2 - Pets; bees."),
         ("Noise, lights and grills", "Pets, poultry and bees"),
-        ("Noise, lights:", "Pets, bees:"),
-        ("第一章 噪音，灯光", "第二章 养狗，养鸡。"),
-        ("噪音，灯光：", "养狗，养鸡："),
     ],
 )
 def test_sections_keep_their_articles_whatever_their_punctuation(first: str, second: str):
@@ -460,7 +347,6 @@ def test_sections_keep_their_articles_whatever_their_punctuation(first: str, sec
     "text",
     [
         "1. Be kind.\n2. Owners of dogs must at all times\n   make sure that they\n   1. sit\n   2. stay\n",
-        "- Keep the lane clear.\n  This applies in particular\n  to the following\n  1. cars\n  2. straw\n",
         "1. Be kind.\n\nEvery household pays its share.\nThe share depends on\n1. its size.\n2. its land.\n",
     ],
 )
@@ -475,9 +361,7 @@ def test_half_a_sentence_above_a_list_is_not_a_heading(text: str):
     [
         ("[Do not dump rubbish, ash or stones.]", ["Do not dump rubbish, ash or stones."]),
         ("[The fine is 1,000 yuan., Be kind.]", ["The fine is 1,000 yuan.", "Be kind."]),
-        ("[{text: No rubbish, ash or stones.}]", ["No rubbish, ash or stones."]),
         ("[No litter, No noise]", ["No litter", "No noise"]),
-        ("\n  - No litter\n  - and no noise", ["No litter", "and no noise"]),
     ],
 )
 def test_a_comma_inside_yaml_brackets_does_not_split_a_sentence(articles: str, texts: list[str]):

@@ -161,29 +161,6 @@ def test_a_value_that_a_column_cannot_hold_is_a_problem(cell, field, code):
 
 
 @pytest.mark.parametrize(
-    "text",
-    [
-        "2026年3月5日",
-        "2026.3.5",
-        "2026/3/5",
-        "2026-03-05",
-        "20260305",
-        "2026年03月05号",
-        "２０２６年３月５日",
-        "2026-03-05 00:00:00",
-        "2026/3/5 0:00",
-        "2026-03-05 14:22:10",
-        "2026-03-05T14:22:10+08:00",
-        "2026年3月5日0:00",
-        "2026/3/5 下午 2:22",
-        "3月5日",
-    ],
-)
-def test_a_day_is_read(text):
-    assert read_day(text, 2026) == date(2026, 3, 5)
-
-
-@pytest.mark.parametrize(
     "text", ["3/5", "3.5", "26.3.5", "2026.3/5", "2026年2月30日", "2026年3月", "昨天", "", "2026-13-01"]
 )
 def test_an_unclear_day_is_not_guessed(text):

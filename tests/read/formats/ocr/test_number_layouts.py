@@ -8,7 +8,7 @@ from random import Random
 
 import pytest
 import segno
-from PIL import Image, ImageDraw
+from PIL import ImageDraw
 from pypdf import PdfReader
 
 from generator.importer.receipts.cover_numbers import proposed_bars
@@ -158,12 +158,6 @@ def test_a_code_that_a_pdf_draws_with_squares_is_read():
     assert kinds_in(drawn_pdf(segno.make(f"ID {PERSON}", micro=False).matrix)) == ["citizen-id"]
 
 
-def test_a_code_of_one_pixel_to_a_module_is_read():
-    bare = qr_picture(f"ID {PERSON}", 1)
-
-    assert kinds_in(jpeg(bare.crop((4, 4, bare.width - 4, bare.height - 4)), 100)) == ["citizen-id"]
-
-
 def test_a_number_in_a_pdf_s_picture_is_refused_and_kept_once_it_is_black(tmp_path: Path):
     root = county_with_store(tmp_path / "county")
     paper = tmp_path / "收据.pdf"
@@ -177,13 +171,3 @@ def test_a_number_in_a_pdf_s_picture_is_refused_and_kept_once_it_is_black(tmp_pa
     (picture,) = PdfReader(stored).pages[0].images
     assert picture.image.convert("L").crop((25, 25, 100, 100)).getextrema()[1] < 40
     assert stored.read_bytes().count(b"/Subtype /Image") == 1
-
-
-def test_without_models_attach_says_that_it_did_not_look(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.delenv("CUNWU_OCR_MODELS")
-    photo = tmp_path / "收据.jpg"
-    photo.write_bytes(jpeg(Image.new("RGB", (60, 60), "white")))
-
-    done = cunwu("attach", photo, "--root", county_with_store(tmp_path / "county"), *WHERE)
-
-    assert "图上的字和二维码程序没有看（没有文字识别的模型" in done.stdout

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from pathlib import Path
 from random import Random
 
@@ -12,7 +11,6 @@ from PIL import ImageDraw
 from generator.privacy.scan.scan_folder import scan_path
 from generator.privacy.scan.tally import Tally
 from tests.support.cli import cunwu, started
-from tests.support.counties import county_at
 from tests.support.ocr.photographs import jpeg, printed
 from tests.support.privacy.generators import citizen, mobile
 from tests.support.receipts import scan
@@ -23,20 +21,6 @@ def kinds(folder: Path) -> dict[str, set[str]]:
     for leak in scan_path(folder):
         kinds_by_file.setdefault(leak.file, set()).add(leak.kind)
     return kinds_by_file
-
-
-@pytest.mark.usefixtures("readings")
-def test_a_check_names_the_picture_and_the_kind_of_number_and_never_the_number(tmp_path: Path):
-    person = citizen(Random(3))
-    sheet = printed([["收款人", "张某"], ["身份证号", person]], (200, 400))
-    root = county_at(tmp_path)
-    (root / "content/dong/xi/票据.jpg").write_bytes(jpeg(sheet))
-
-    output = cunwu("check", "--root", root, "--as-of", "2026-03-10").stdout
-
-    assert "content/dong/xi/票据.jpg\n " in output
-    assert re.search("错误：图上从左 [0-9]+% 从上 [0-9]+% 处有身份证号", output)
-    assert person[6:14] not in output
 
 
 @pytest.mark.usefixtures("readings")

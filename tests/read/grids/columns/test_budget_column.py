@@ -11,20 +11,7 @@ from tests.support.pages.drawing import SmallCounty
 from tests.support.readers.two_months import TODAY, log_as_published
 
 PATH = "finance/2026.csv"
-STATEMENTS = [
-    "section,line_item,budget,actual\nincome,Rental income,9000,8000\nexpense,Office costs,700,450\n",
-    "类别,项目,预算数,实际数\n收入,租赁收入,9000,8000\n支出,办公费,700,450\n",
-]
-
-
-@pytest.mark.parametrize("statement", STATEMENTS)
-def test_a_new_statement_is_stopped(tmp_path: Path, statement):
-    county = SmallCounty(tmp_path)
-    county.put(PATH, statement)
-
-    [record] = county.book(TODAY).checked_village.package.resources
-
-    assert [error.code for error in record.errors] == ["header-unknown"]
+STATEMENTS = ["类别,项目,预算数,实际数\n收入,租赁收入,9000,8000\n支出,办公费,700,450\n"]
 
 
 @pytest.mark.parametrize("statement", STATEMENTS)

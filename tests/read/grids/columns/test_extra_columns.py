@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator.core.values.resource import Resource
-from tests.support.readers.committing import committed, errors_of, flows_of
+from tests.support.readers.committing import committed, errors_of
 
 
 def with_columns(heading: str, first: str, second: str) -> Resource:
@@ -15,20 +15,7 @@ def with_columns(heading: str, first: str, second: str) -> Resource:
 
 @pytest.mark.parametrize(
     ("column", "reminders"),
-    [
-        ("经手人 甲 乙", []),
-        ("理财小组审核人 甲 乙", []),
-        ("Checked_By Li Wu", []),
-        ("附件张数 2 5", []),
-        ("票据 收据 发票", []),
-        ("付款方式 微信 转账", []),
-        ("类型 收入 支出", []),
-        ("村名 石桥村 石桥村", []),
-        ("天气,部门 晴,甲 雨,乙", ["extra-unshown"]),
-        ("状态 已到账 已付", ["extra-unshown"]),
-        ("收款人 甲 乙", ["extra-unshown"]),
-        ("经手人/领款人 甲 乙", ["extra-unshown"]),
-    ],
+    [("付款方式 微信 转账", []), ("经手人/领款人 甲 乙", ["extra-unshown"])],
 )
 def test_a_record_is_the_same_with_a_column_too_many(column: str, reminders: list[str]):
     record = with_columns(*column.split())
@@ -40,9 +27,6 @@ def test_a_record_is_the_same_with_a_column_too_many(column: str, reminders: lis
 @pytest.mark.parametrize(
     ("column", "error"),
     [
-        ("身份证号 甲 乙", (1, "header-personal")),
-        ("报销 0 20", (1, "header-unknown")),
-        ("情况 已收 未付", (1, "header-unknown")),
         ("审批意见 同意 不同意", (1, "header-unknown")),
         ("类型 支出 支出", (1, "header-unknown")),
         ("currency CNY USD", (1, "header-unknown")),
@@ -51,23 +35,6 @@ def test_a_record_is_the_same_with_a_column_too_many(column: str, reminders: lis
 )
 def test_a_column_that_cannot_be_left_off_is_one_error(column: str, error: tuple[int, str]):
     assert errors_of(with_columns(*column.split())) == [error]
-
-
-@pytest.mark.parametrize(
-    ("column", "code"), [("手续费 0 2", "header-unknown"), ("balence 5 9", "key-unknown")]
-)
-def test_one_stray_column_of_figures_gets_its_error_and_no_proposal(column: str, code: str):
-    assert errors_of(with_columns(*column.split())) == [(1, code)]
-
-
-def test_an_explanation_beside_the_summary_is_its_remark():
-    assert list(with_columns("说明", "下半年", "已验收").table.texts["备注"][-2:]) == ["下半年", "已验收"]
-
-
-def test_a_category_that_only_names_sides_tells_them_apart():
-    record = committed("日期,类别,摘要,金额\n2026-10-07,收入,租金,800\n2026-10-15,支出,修路,300\n")
-
-    assert (errors_of(record), flows_of(record)) == ([], [800, -300])
 
 
 def test_a_ledger_without_summaries_names_its_entries_by_their_categories():

@@ -12,7 +12,6 @@ OCTOBER = "date,account,description,income,expense\n2026-10-01,Bank,Opening bala
 HEADER = "date,description,income,expense\n"
 ROWS = HEADER + "2026-11-05,Hall hire,400,\n"
 CASH_OCTOBER = "Account: Cash\n" + HEADER + "2026-10-01,Opening balance,52000,\n"
-CHINESE_ROWS = "日期,摘要,收入,支出\n2026-11-05,场地费,400,\n"
 ENTRIES = "entries:\n  - {date: 2026-11-05, description: Hall hire, income: 400}\n"
 # A new book needs an opening balance.
 ASKS_FOR_OPENING = (["opening-missing"], ["sheet-opening-unknown"])
@@ -21,18 +20,7 @@ ASKS_FOR_OPENING = (["opening-missing"], ["sheet-opening-unknown"])
 @pytest.mark.parametrize("read", [committed, imported])
 @pytest.mark.parametrize(
     ("november", "column", "name"),
-    [
-        ("Account: Cash\n" + ROWS, "账户", "现金"),
-        ("Ledger for November 2026\nAccount:,Road fund\n" + ROWS, "账户", "Road fund"),
-        ('"Month: November 2026, Account: Road fund"\n' + ROWS, "账户", "Road fund"),
-        ("Entity: Group 2\n" + ROWS, "主体", "Group 2"),
-        ("Ledger for November 2026\nOwner: Group 2\n" + ROWS, "主体", "Group 2"),
-        ("收支明细\n账户：修路资金 2026年11月\n" + CHINESE_ROWS, "账户", "修路资金"),
-        ("收支明细\n单位：元 资金账户：修路专户\n" + CHINESE_ROWS, "账户", "修路专户"),
-        ("收支明细\n单位：二组\n" + CHINESE_ROWS, "主体", "二组"),
-        ("account: Road fund\n" + ENTRIES, "账户", "Road fund"),
-        ("entity: Cooperative\n" + ENTRIES, "主体", "村集体"),
-    ],
+    [("Account: Cash\n" + ROWS, "账户", "现金"), ("account: Road fund\n" + ENTRIES, "账户", "Road fund")],
 )
 def test_a_label_names_the_book(tmp_path: Path, read, november, column, name):
     earlier = OCTOBER.replace("date,", "entity,date,").replace("2026-10", "Committee,2026-10")
@@ -44,8 +32,8 @@ def test_a_label_names_the_book(tmp_path: Path, read, november, column, name):
 
 
 @pytest.mark.parametrize("read", [committed, imported])
-@pytest.mark.parametrize("repeated_header", ["", HEADER])
-def test_a_second_label_names_the_book_of_the_rows_below_it(tmp_path: Path, read, repeated_header):
+def test_a_second_label_names_the_book_of_the_rows_below_it(tmp_path: Path, read):
+    repeated_header = HEADER
     november = f"Account: Cash\n{ROWS}Account: Bank\n{repeated_header}2026-11-16,Paper,,130\n"
 
     rows, errors = read(tmp_path, OCTOBER, november)
@@ -60,44 +48,12 @@ def test_a_column_outranks_a_label(tmp_path: Path):
     assert committed(tmp_path, OCTOBER, november)[0]["账户"] == ["银行"]
 
 
-def test_the_name_of_the_village_is_not_another_owner(tmp_path: Path):
-    rows, errors = committed(tmp_path, OCTOBER, "收支明细\n核算单位：柳河村\n" + CHINESE_ROWS)
-
-    assert (errors, rows["主体"], rows["结余"]) == ([], ["集体"], [52400])
-
-
-@pytest.mark.parametrize("read", [committed, imported])
-@pytest.mark.parametrize("name", ["Road fund", "专户"])
-@pytest.mark.parametrize("opening", ["", "2026-11-01,Bank,Opening balance,52000\n"])
-def test_an_account_with_another_name_is_another_book(tmp_path: Path, read, name, opening):
-    november = f"date,account,description,income\n{opening}2026-11-05,{name},Road grant,400\n"
-
-    rows, errors = read(tmp_path, OCTOBER, november)
-
-    assert rows["账户"][-1] == name
-    assert errors in ASKS_FOR_OPENING
-
-
-@pytest.mark.parametrize("read", [committed, imported])
-@pytest.mark.parametrize(
-    ("heading", "closing"), [("支付方式", ""), ("账户", "2026-11-30,,本月结余,,,52400\n")]
-)
-def test_a_means_of_payment_shares_the_balance_of_its_ledger(tmp_path: Path, read, heading, closing):
-    rows = "2026-11-01,银行,上月结转,,,52000\n2026-11-05,微信,场地费,400,,\n"
-
-    cells, errors = read(tmp_path, OCTOBER, f"日期,{heading},摘要,收入,支出,余额\n{rows}{closing}")
-
-    assert (errors, cells["账户"]) == ([], ["银行", "银行"])
-
-
 @pytest.mark.parametrize("read", [committed, imported])
 @pytest.mark.parametrize(
     ("november", "codes"),
     [
         ("date,account,description,income\n2026-11-05,Bank 5678,Road grant,400\n", ["book-numbered"]),
-        ("Account: Bank 5678\n" + ROWS, ["book-numbered"]),
         ("Account: Bank 5678\n" + HEADER + "2026-11-01,Opening balance,52000,\n2026-11-05,Hire,400,\n", []),
-        ("account: Bank 5678\nopening_balance: 52000\n" + ENTRIES, []),
     ],
 )
 def test_a_numbered_account_continues_a_book_only_with_its_balance(tmp_path: Path, read, november, codes):

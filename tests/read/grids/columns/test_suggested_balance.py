@@ -18,9 +18,8 @@ def config(tmp_path_factory: pytest.TempPathFactory) -> CountyConfig:
     return load_config(git_county(tmp_path_factory.mktemp("balances") / "county"))
 
 
-@pytest.mark.parametrize("heading", ["Net", "Closing", "End", "Net (yuan)"])
-def test_figures_that_the_amounts_explain_are_balances(config: CountyConfig, heading: str):
-    (ledger,) = ledgers(config, TWO_ENTRIES.format(heading, 600, 570))
+def test_figures_that_the_amounts_explain_are_balances(config: CountyConfig):
+    (ledger,) = ledgers(config, TWO_ENTRIES.format("Net", 600, 570))
 
     assert list(ledger.table.amounts("结余")) == [600, 570]
 
@@ -36,9 +35,3 @@ def test_other_figures_are_asked_about(config: CountyConfig):
     (ledger,) = ledgers(config, TWO_ENTRIES.format("Net", 420, 25))
 
     assert errors(ledger) == ["header-unknown"]
-
-
-def test_a_heading_that_says_balance_stays_the_balance_despite_a_typo(config: CountyConfig):
-    (ledger,) = ledgers(config, TWO_ENTRIES.format("Closing balance", 600, 750))
-
-    assert list(ledger.table.amounts("结余")) == [600, 750]

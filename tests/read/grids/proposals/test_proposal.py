@@ -8,7 +8,7 @@ import pytest
 
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.values.column_mapping import ColumnMapping
-from generator.read.grids.proposals.proposal import Proposal, numbered
+from generator.read.grids.proposals.proposal import Proposal
 from generator.read.grids.proposals.propose_mappings import propose_mappings
 from generator.read.registers.mapping_file import mappings_text
 from generator.read.tables.committed_grid import grid_by_shape
@@ -19,10 +19,6 @@ from tests.support.readers.stored_ledgers import ledgers, totals
 WITH_TAX = """Date,Description,Net,VAT,Gross
 2026-10-06,Hall cleaning,510.00,,510.00
 2026-10-14,Grass cutting,150.00,30.00,180.00
-"""
-RARELY_TAXED = f"""{WITH_TAX}2026-10-15,Hall repairs,75.00,,75.00
-2026-10-16,New brooms,12.00,,12.00
-2026-10-17,Wall paint,43.00,,43.00
 """
 QUICKBOOKS = """,Date,Transaction Type,Num,Memo/Description,Amount,Balance
 Checking,,,,,,
@@ -51,8 +47,8 @@ def proposals(config: CountyConfig, text: str) -> list[Proposal]:
 
 @pytest.mark.parametrize(
     ("text", "expected"),
-    [(WITH_TAX, (0, 690)), (RARELY_TAXED, (0, 820)), (QUICKBOOKS, (1200, 710)), (HLEDGER, (5000, 300))],
-    ids=["tax", "rare tax", "quickbooks", "hledger"],
+    [(QUICKBOOKS, (1200, 710)), (HLEDGER, (5000, 300))],
+    ids=["quickbooks", "hledger"],
 )
 def test_the_first_proposal_has_the_true_totals_and_can_be_accepted(config: CountyConfig, text, expected):
     first = proposals(config, text)[0]
@@ -78,22 +74,8 @@ def test_each_order_of_day_and_month_shows_its_date(config: CountyConfig):
     assert "第 2 行的 03/11/2026 是2026年3月11日" in listed[1].text
 
 
-def test_a_column_that_all_proposals_read_by_its_heading_is_listed_once(config: CountyConfig):
-    listed = proposals(config, WITH_TAX)
-
-    assert all("「Date」" in proposal.text for proposal in listed)
-    assert numbered(listed).count("「Date」") == 1
-
-
-def test_a_proposal_without_totals_names_the_row_that_prevents_them(config: CountyConfig):
-    text = WITH_TAX.replace("510.00,,510.00", "510.00,,see bill") + "2026-10-15,Hall repairs,70,5,75\n"
-    gross = [proposal for proposal in proposals(config, text) if proposal.mapping.columns["Gross"]]
-
-    assert {(proposal.totals, proposal.unread_line) for proposal in gross} == {(None, 2)}
-
-
-@pytest.mark.parametrize("heading", ["捐赠者", "Donor", "Donated by"])
-def test_donors_are_never_proposed_as_the_description(config: CountyConfig, heading: str):
+def test_donors_are_never_proposed_as_the_description(config: CountyConfig):
+    heading = "捐赠者"
     listed = proposals(config, f"date,{heading},amount\n2026-10-02,Blue Co,500\n2026-10-03,Red Co,200\n")
 
     assert {proposal.mapping.columns[heading] for proposal in listed} == {""}

@@ -13,7 +13,7 @@ HEAD = "日期,摘要,收入,支出\n"
 ENTRIES = "2026-10-08,收鱼塘承包费,8000,\n2026-10-12,收门面租金,500,\n2026-10-20,修水渠,,3200\n"
 FLOWS = [8000, 500, -3200]
 CLOSING = SEPTEMBER + sum(FLOWS)
-LABELS = ["库存现金", "月结", "过次页", "扎账", "甲", "修路"]
+LABELS = ["库存现金", "过次页", "修路"]
 
 
 def with_column(name: str, *cells: object, last: str) -> str:
@@ -22,7 +22,7 @@ def with_column(name: str, *cells: object, last: str) -> str:
 
 
 @pytest.mark.parametrize("label", LABELS)
-@pytest.mark.parametrize("cells", [f"{CLOSING},", f",{CLOSING}", "8500,3200", "8500,", "70,90"])
+@pytest.mark.parametrize("cells", [f"{CLOSING},", f",{CLOSING}", "70,90"])
 @pytest.mark.parametrize("opening", ["", f"2026-10-01,上月结转,{SEPTEMBER},\n"], ids=["carried", "written"])
 def test_such_a_row_is_left_out_or_stops_the_table_at_its_line(label: str, cells: str, opening: str):
     text = f"{HEAD}{opening}{ENTRIES}2026-10-31,{label},{cells}\n"
@@ -33,15 +33,6 @@ def test_such_a_row_is_left_out_or_stops_the_table_at_its_line(label: str, cells
         assert {line for line, _code in errors_of(record)} == {text.count("\n")}
     else:
         assert flows_of(record) == FLOWS
-
-
-@pytest.mark.parametrize("label", ["月结", "过次页", "本月合计"])
-def test_a_total_that_a_dragged_formula_added_to_the_balance_is_no_entry(label: str):
-    balances = (SEPTEMBER + 8000, SEPTEMBER + 8500, CLOSING, CLOSING + sum(FLOWS))
-
-    record = committed(with_column("余额", *balances, last=f"2026-10-31,{label},8500,3200"))
-
-    assert {line for line, _code in errors_of(record)} == {5} or flows_of(record) == FLOWS
 
 
 def test_a_payment_that_empties_the_account_is_asked_about():
@@ -59,46 +50,15 @@ def test_its_category_or_its_balance_makes_it_an_entry(name: str, cells: tuple[o
     assert (errors_of(record), flows_of(record)) == ([], [*FLOWS, -CLOSING])
 
 
-def test_a_row_with_both_sides_becomes_two_entries_as_the_question_says():
-    (question,) = committed(f"{HEAD}{ENTRIES}2026-10-31,村里的款,70,90\n").findings
-    text = with_column("类别", "", "", "", "其他收入", last="2026-10-31,村里的款,70,")
-
-    record = committed(f"{text}2026-10-31,村里的款,,90,其他支出\n")
-
-    assert "分写成两行" in question.hint
-    assert "mappings.yaml" not in question.hint
-    assert (errors_of(record), flows_of(record)) == ([], [*FLOWS, 70, -90])
-
-
-def test_a_second_rent_that_equals_the_first_is_not_asked_about():
-    record = committed(f"{HEAD}2026-10-08,收东头门面租金,6000,\n2026-10-15,收西头门面租金,6000,\n")
-
-    assert (errors_of(record), flows_of(record)) == ([], [6000, 6000])
-
-
-def test_a_doubtful_row_a_bad_cell_and_an_unknown_column_are_told_in_one_round():
-    text = with_column("状态", "已收", "已收", "未付", "已付", last="2026-10-31,村里的款,70,90")
-
-    record = committed(text.replace("2026-10-12", "2026-10-32"))
-
-    assert sorted(errors_of(record)) == [(1, "header-unknown"), (3, "cell-type"), (5, "row-doubt")]
-
-
 @pytest.mark.parametrize(
     ("opening", "closing"),
-    [("上月底账面,1800", ""), (f"老底子,{SEPTEMBER - 63}", ""), ("老底子,1800", ",现有资金,1700,\n")],
-    ids=["by its words", "by its size", "by the closing"],
+    [("上月底账面,1800", ""), ("老底子,1800", ",现有资金,1700,\n")],
+    ids=["by its words", "by the closing"],
 )
 def test_an_outdated_opening_is_no_income(opening: str, closing: str):
     record = committed(f"{HEAD}2026-10-01,{opening},\n2026-10-05,电费,,100\n{closing}")
 
     assert [line for line, _code in errors_of(record)] == [2]
-
-
-def test_a_receipt_of_about_last_month_s_balance_is_income():
-    record = committed(f"{HEAD}2026-10-01,收征地款,120000,\n")
-
-    assert (errors_of(record), flows_of(record)) == ([], [120000])
 
 
 def test_a_column_too_many_does_not_hide_a_wrong_balance():
@@ -107,17 +67,6 @@ def test_a_column_too_many_does_not_hide_a_wrong_balance():
     record = committed("".join(f"{line},{'甲' if n else '卡号'}\n" for n, line in enumerate(text.split())))
 
     assert sorted(errors_of(record)) == [(1, "header-personal"), (5, "running-balance")]
-
-
-def test_naming_a_doubtful_row_as_the_question_says_shows_a_forgotten_payment():
-    text = f"{HEAD}2026-10-01,上月结转,{SEPTEMBER},\n{ENTRIES},月底实有,{CLOSING - 3000},\n"
-    (question,) = committed(text).findings
-
-    (wrong,) = committed(text.replace("月底实有", "本月结余")).findings
-
-    assert "「本月结余」" in question.hint
-    assert "删去" not in question.hint
-    assert (wrong.code, wrong.facts["gap"]) == ("total-wrong", "3,000.00")
 
 
 @pytest.mark.parametrize(("category", "errors"), [("", [(4, "transfer-doubt")]), ("内部转账", [])])

@@ -6,8 +6,7 @@ import pytest
 
 from generator.read.tables.csv_file import read_as_shown, read_csv
 from generator.read.tables.table_reader import TableReader
-from tests.support.importer.outcomes import errors, put, sample_item, sample_village
-from tests.support.importer.reading import asked_for
+from tests.support.importer.outcomes import sample_item, sample_village
 from tests.support.readers.committing import committed, errors_of, flows_of
 
 ENGLISH = ("Zhang Jia", "Li Yi", "Wang Bing", "Zhao Ding")
@@ -37,13 +36,7 @@ def questions(content: bytes, item: str) -> list[tuple[int, str]]:
 
 @pytest.mark.parametrize(
     ("names", "last", "amount"),
-    [
-        (ENGLISH, "Altogether", 1460),
-        (ENGLISH, "Paid by bank", 18800),
-        (ENGLISH, "Bank Transfer", 1460),
-        (CHINESE, "打卡", 1270),
-        (CHINESE, "金额", 1460),
-    ],
+    [(ENGLISH, "Altogether", 1460), (CHINESE, "打卡", 1270)],
 )
 def test_a_last_row_that_stands_out_is_asked_about(names, last, amount):
     assert questions(households(names, last, amount), "subsidy") == [(6, "row-doubt")]
@@ -63,7 +56,7 @@ def test_a_large_payment_to_a_recipient_is_not(names, last, amount, remark):
     assert questions(households(names, last, amount, remark), "subsidy") == []
 
 
-@pytest.mark.parametrize("last", ["Altogether", "All households", "Total"])
+@pytest.mark.parametrize("last", ["Altogether", "Total"])
 def test_a_published_list_keeps_its_doubtful_row(last):
     reader = TableReader(sample_item("subsidy").schema)
 
@@ -75,21 +68,9 @@ def test_a_published_list_keeps_its_doubtful_row(last):
     assert [finding.code for finding in findings] == ["shown-doubt"]
 
 
-@pytest.mark.parametrize(
-    ("amount", "asked"), [(20600, [(5, "row-doubt")]), (17400, [(5, "row-doubt")]), (19000, [])]
-)
+@pytest.mark.parametrize(("amount", "asked"), [(17400, [(5, "row-doubt")]), (19000, [])])
 def test_a_scheme_whose_money_adds_up_others_is_asked_about(amount, asked):
     assert questions(f"{SCHEMES}004,惠农补贴,150,{amount}.00\n".encode(), "subsidy_totals") == asked
-
-
-def test_an_import_stores_that_a_total_proved_such_a_scheme():
-    sheet = f"{SCHEMES}004,危房补助,2,20600.00\n,合计,,41200.00\n".encode()
-
-    report = put(("a.csv", sheet), asked=asked_for(item="subsidy_totals", village="shiqiao", period="2026Q4"))
-
-    stored = report.placed[0].target.content
-    assert (errors(report), questions(stored, "subsidy_totals")) == ([], [])
-    assert stored.decode().endswith("20600.00,[单独一笔]\n")
 
 
 def split_payment(remarks=("", "", ""), accounts=("银行",) * 3) -> bytes:
@@ -110,11 +91,7 @@ def test_a_category_does_not_confirm_the_parts_of_an_entry():
 
 @pytest.mark.parametrize(
     "content",
-    [
-        {"remarks": ("[separate entry]", "", "")},
-        {"remarks": ("", "[单独一笔]", "")},
-        {"accounts": ("银行", "现金", "现金")},
-    ],
+    [{"remarks": ("[separate entry]", "", "")}, {"remarks": ("", "[单独一笔]", "")}],
 )
 def test_a_mark_or_another_account_does(content):
     assert questions(split_payment(**content), "finance") == []

@@ -8,16 +8,15 @@ VOID = MeaningWords("void")
 NAMES = sorted(path.stem for path in FOLDER.glob("*.yaml"))
 
 
-@pytest.mark.parametrize("name", NAMES)
-def test_every_meaning_has_words_in_both_languages(name):
-    sections = MeaningWords(name).sections
+def test_every_meaning_has_words_in_both_languages():
+    for name in NAMES:
+        sections = MeaningWords(name).sections
 
-    assert [language for language, lists in sections.items() if lists.get("words")] == ["en", "zh"]
+        assert [language for language, lists in sections.items() if lists.get("words")] == ["en", "zh"], name
 
 
-@pytest.mark.parametrize("name", NAMES)
-def test_a_meaning_has_only_the_lists_that_the_matcher_reads(name):
-    keys = {key for lists in MeaningWords(name).sections.values() for key in lists}
+def test_a_meaning_has_only_the_lists_that_the_matcher_reads():
+    keys = {key for name in NAMES for lists in MeaningWords(name).sections.values() for key in lists}
 
     assert keys <= {"words", "alone", "except", "fillers"}
 
