@@ -20,7 +20,7 @@ from tests.support.pages.drawing import SmallCounty, draw
 
 TODAY = date(2026, 10, 20)
 # A seed decides the fate of a book, and whether a month has one sheet or one for each book.
-SEEDS = (0,)
+SEEDS = (0, 7)
 OMISSION = re.compile(r"这一期没有([^。]+?)的账，未计入（[^）]*还有([\d,]+)元）")
 # The exact figure of a balance. A rounded one may come first, and May's is the year's opening.
 BALANCE = re.compile(
