@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import os
-import secrets
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -11,9 +9,11 @@ import pytest
 
 from tests.support.copies import copy_whole
 from tests.support.once import made_once
-from tests.support.publish.buckets import Store, s3_service
-from tests.support.publish.fronts import Failing, start_front, start_website
-from tests.support.publish.places import Place, make_changed, web
+from tests.support.publish.buckets import Store, new_store, s3_service, use_made_up_keys
+from tests.support.publish.fronts import Failing, start_front
+from tests.support.publish.listed_county import county_with_list
+from tests.support.publish.places import make_changed
+from tests.support.publish.shown_county import ShownCounty
 
 
 @pytest.fixture(scope="session")
@@ -24,24 +24,12 @@ def service(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 
 @pytest.fixture
 def credentials(system_tools: None, monkeypatch: pytest.MonkeyPatch) -> None:
-    for name in [name for name in os.environ if name.startswith("AWS_")]:
-        monkeypatch.delenv(name)
-    monkeypatch.setenv("AWS_ACCESS_KEY_ID", "made-up")
-    monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", "made-up")
-    monkeypatch.setenv("AWS_DEFAULT_REGION", "us-east-1")
-    monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
-    monkeypatch.setenv("AWS_SHARED_CREDENTIALS_FILE", os.devnull)
-    monkeypatch.setenv("AWS_CONFIG_FILE", os.devnull)
+    use_made_up_keys(monkeypatch)
 
 
 @pytest.fixture
 def store(service: str, credentials: None) -> Store:
-    import boto3
-
-    client = boto3.client("s3", endpoint_url=service)
-    name = f"county-{secrets.token_hex(6)}"
-    client.create_bucket(Bucket=name)
-    return Store(service, name, client)
+    return new_store(service)
 
 
 @pytest.fixture(scope="session")
@@ -50,10 +38,16 @@ def once_published(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture
-def place(once_published: Path, tmp_path: Path) -> Iterator[Place]:
-    copy_whole(once_published, tmp_path)
-    with web(tmp_path) as server:
-        yield Place(tmp_path, server)
+def county(tmp_path_factory: pytest.TempPathFactory, tmp_path: Path) -> ShownCounty:
+    """Return a county that has published a ledger."""
+    saved = made_once(tmp_path_factory, "shown", lambda folder: ShownCounty(folder).begin())
+    return ShownCounty(copy_whole(saved, tmp_path))
+
+
+@pytest.fixture
+def listed(tmp_path_factory: pytest.TempPathFactory, tmp_path: Path) -> ShownCounty:
+    """Return a county that has published a ledger and a sealed list."""
+    return ShownCounty(copy_whole(made_once(tmp_path_factory, "listed", county_with_list), tmp_path))
 
 
 @pytest.fixture
@@ -67,12 +61,3 @@ def failing(service: str) -> Iterator[Callable[..., Failing]]:
     yield start
     for front in fronts:
         front.end()
-
-
-@pytest.fixture
-def site_url(store: Store) -> Iterator[str]:
-    """Make ``store`` a public website, and yield its address."""
-    store.make_public()
-    website = start_website(store.service)
-    yield f"{website.address}/{store.name}/"
-    website.end()

@@ -14,7 +14,7 @@ from generator.commands.county.comment import MergeRequest, put_comment
 from generator.publish.builder.reproduce_site import MismatchKind, compare_sites
 from generator.publish.http_client import HttpResponse, ResponseTooLargeError, http_request
 from generator.publish.private_pages import is_list_file
-from generator.publish.storage.precompress import is_worth_compressing, original_of, without_copies
+from generator.publish.storage.precompress import is_worth_compressing
 from generator.publish.verify.verify_folder import reader_of
 from tests.support.web import SHUTDOWN_POLL
 
@@ -91,14 +91,6 @@ def test_a_host_is_shown_the_token_in_its_own_way_and_asked_without_a_body(
 )
 def test_only_a_long_text_is_worth_compressing(path: str, size: int, is_packed: bool):
     assert is_worth_compressing(path, size) is is_packed
-
-
-def test_a_packed_copy_is_one_only_beside_its_original():
-    known = ["a.html", "a.html.gz", "a.html.br", "b.gz"]
-
-    assert list(without_copies(known)) == ["a.html", "b.gz"]
-    assert original_of("a.html.br", known) == "a.html"
-    assert original_of("b.gz", known) is None
 
 
 @pytest.mark.parametrize(

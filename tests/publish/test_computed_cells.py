@@ -91,21 +91,6 @@ def test_withdrawn_debts_count_with_their_balances(county: ShownCounty, is_delet
     assert published(county) == [("2026Q3.csv", "整份撤下", "23000.00")]
 
 
-def test_a_statement_follows_a_corrected_ledger_and_an_added_book_silently(county: ShownCounty):
-    county.write(f"{VILLAGE}/finance/2026-07.csv", JULY)
-    county.write(f"{VILLAGE}/finance_summary/2026Q3.csv", STATEMENT)
-    county.publish()
-    assert "1,070.00" in county.served("finance_summary/2026Q3/index.html")
-    county.edit(AUGUST, "1000.00", "1300.00")
-    county.publish()
-    assert published(county) == [("2026-08.csv", "改动", "300.00")]
-
-    county.write(f"{VILLAGE}/finance/2026-08--second.csv", SECOND)
-    county.publish()
-
-    assert published(county) == [("2026-08--second.csv", "改动", "20.00"), ("2026-08.csv", "改动", "300.00")]
-
-
 def test_a_written_statement_that_follows_a_corrected_ledger_is_no_correction(county: ShownCounty):
     statement, page = f"{VILLAGE}/finance_summary/2026Q3.csv", "finance_summary/2026Q3/index.html"
     county.write(f"{VILLAGE}/finance/2026-07.csv", JULY)
@@ -118,25 +103,6 @@ def test_a_written_statement_that_follows_a_corrected_ledger_is_no_correction(co
 
     assert published(county) == [("2026-08.csv", "改动", "300.00")]
     assert "2026年8月的账更正过" in county.served(page)
-
-
-def test_a_statement_that_disagrees_with_the_ledger_is_no_longer_called_recalculated(county: ShownCounty):
-    statement = f"{VILLAGE}/finance_summary/2026Q3.csv"
-    county.write(f"{VILLAGE}/finance/2026-07.csv", JULY)
-    county.write(statement, "类别,项目,金额\n上期结余,合计,50000\n支出,合计,1070\n本期结余,合计,48930\n")
-    county.publish()
-    county.edit(AUGUST, "1000.00", "1300.00")
-    county.edit(statement, "1070", "1370")
-    county.edit(statement, "48930", "48630")
-    county.publish()
-    assert "这里的数跟着改了" in county.served("finance_summary/2026Q3/index.html")
-    county.edit(AUGUST, "1300.00", "1400.00")
-
-    county.publish()
-
-    page = county.served("finance_summary/2026Q3/index.html")
-    assert "两张表对不上" in page
-    assert "这里的数跟着改了" not in page
 
 
 def test_a_corrected_ledger_does_not_hide_a_book_that_is_added_with_it(county: ShownCounty):

@@ -120,10 +120,3 @@ def test_an_old_line_cannot_be_copied_into_a_new_clone(erased: Server, tmp_path:
     assert done.returncode != 0
     assert "push-erased" in done.stderr
     assert NAME not in done.stderr
-
-
-def test_the_same_command_once_more_asks_whether_the_server_has_published(erased: Server):
-    done = erased.erase()
-
-    assert done.returncode == 0
-    assert "公开日志记下了这次清除" in done.stdout

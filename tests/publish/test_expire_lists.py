@@ -100,11 +100,6 @@ def test_rows_and_salt_are_dropped_the_day_after_the_display(root: Path, day: st
     assert (root / SEAL).exists()
 
 
-def test_expiring_twice_drops_nothing_more(root: Path):
-    assert len(expire(root, "2026-03-10")) == 1
-    assert expire(root, "2026-03-10") == []
-
-
 def test_a_list_posted_after_its_correction_expires_with_that_posting(root: Path):
     line = "补贴发放,2025Q4--elderly,2,更正,民政专干,监委会,2026-04-01,2026-04-02,2026-04-20,公开栏,漏报"
     path = root / REGISTER

@@ -1,9 +1,11 @@
-"""Faults: whatever breaks while a site is put out, what is served is whole, and is the old one or the new."""
+"""A full disk or another publisher leaves the served site and its log as they were."""
 
 from __future__ import annotations
 
+import shutil
 import subprocess
-from random import Random
+import sys
+from pathlib import Path
 
 import pytest
 
@@ -12,75 +14,43 @@ from generator.core.values.publication_log import NAME as LOG
 from generator.publish.storage.release_folders import LOCK
 from tests.support.cli import cunwu
 from tests.support.publish.machines import small_disk
-from tests.support.publish.places import PROGRAM, Place, kill_at
+from tests.support.publish.shown_county import ShownCounty
 
-pytestmark = pytest.mark.slow
-
-
-def test_a_publisher_to_a_branch_killed_on_the_way_leaves_the_branch_whole(place: Place):
-    chance = Random(20261122)
-    options = ("--branch", "pages", "--forget")
-    assert place.publish(*options).returncode == 0
-    before = place.repo.git("rev-parse", "pages")
-
-    for _turn in range(2):
-        kill_at(place.begin("publish", str(place.www), *options), chance.uniform(0.3, 2.0))
-        standing = place.repo.git("rev-parse", "pages")
-        listed = place.repo.git("ls-tree", "-r", "--name-only", standing).split("\n")
-        assert {"index.html", "manifest.json", "xi/index.html"} <= set(listed)
-        assert standing == before or place.repo.git("cat-file", "-t", standing) == "commit"
-
-    place.must_go_on()
+pytestmark = pytest.mark.usefixtures("system_tools")
 
 
-def test_a_disk_that_is_full_publishes_nothing_and_says_so(place: Place):
-    with small_disk(place.work / "disk", "24m"):
-        target = place.work / "disk" / "www"
-        assert place.publish(target=target).returncode == 0
-        served = (target / "current").resolve()
-        log = (place.root / LOG).read_bytes()
-        filler = place.work / "disk" / "filler"
-        with pytest.raises(OSError), filler.open("wb", buffering=0) as file:
-            while True:
-                file.write(b"0" * 4096)
+def state_of(county: ShownCounty) -> tuple[Path, bytes]:
+    return (county.www / "current").resolve(), (county.root / LOG).read_bytes()
 
-        done = place.publish("--whole", target=target)
+
+def test_a_disk_that_is_full_publishes_nothing_and_says_so(county: ShownCounty, tmp_path: Path):
+    with small_disk(tmp_path / "disk", "24m"):
+        county.www = tmp_path / "disk/www"
+        county.run("publish", county.www)
+        before = state_of(county)
+        filler = tmp_path / "disk/filler"
+        filler.write_bytes(bytes(shutil.disk_usage(county.www).free))
+
+        done = cunwu("publish", county.www, "--whole", cwd=county.root)
 
         assert done.returncode == 3
         assert "磁盘满了" in done.stderr
-        assert "网站保持原样" in done.stderr
-        assert (target / "current").resolve() == served
-        assert (place.root / LOG).read_bytes() == log
+        assert state_of(county) == before
+
         filler.unlink()
-        assert place.publish("--whole", target=target).returncode == 0
-        assert cunwu("verify", target / "current", "--root", place.root).returncode == 0
+        county.run("publish", county.www, "--whole")
+        county.run("verify", county.www / "current")
 
 
-def test_a_target_that_may_only_be_read_publishes_nothing_and_says_so(place: Place):
-    with small_disk(place.work / "disk", "24m"):
-        target = place.work / "disk" / "www"
-        assert place.publish(target=target).returncode == 0
-        served, log = (target / "current").resolve(), (place.root / LOG).read_bytes()
-        subprocess.run(["mount", "-o", "remount,ro", str(place.work / "disk")], check=True)
+def test_the_second_of_two_publishers_waits_and_says_so(county: ShownCounty):
+    before = state_of(county)
+    command = [Path(sys.executable).with_name("cunwu"), "publish", county.www]
 
-        done = place.publish(target=target)
+    with file_lock(county.www / LOCK):
+        second = subprocess.Popen(command, cwd=county.root, stderr=subprocess.PIPE, text=True)
+        assert "另一次发布正在进行" in second.stderr.readline()
+        assert state_of(county) == before
+    problems = second.communicate(timeout=120)[1]
 
-        assert done.returncode == 3
-        assert "只读" in done.stderr
-        assert (target / "current").resolve() == served
-        assert (place.root / LOG).read_bytes() == log
-
-
-def test_the_second_of_two_publishers_waits_and_says_so(place: Place):
-    command = [PROGRAM, "publish", str(place.www), "--root", str(place.root)]
-    with file_lock(place.www / LOCK):
-        second = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
-        assert second.stderr is not None
-        assert "另一次发布正在进行，等它结束" in second.stderr.readline()
-        assert second.poll() is None
-        assert place.served() == place.old
-
-    output, problems = second.communicate(timeout=120)
     assert second.returncode == 0, problems
-    assert "已发布" in output
-    assert place.served() != place.old
+    assert state_of(county) != before

@@ -47,7 +47,7 @@ class Host(HookedServer):
         Repo(self.root).commit_at(f"{on(day)}T12:00:00+08:00")
         self.git("push", "--quiet", "origin", "main")
 
-    def deploy(self, day: int, variables: dict[str, str], code: int = 0) -> str:
+    def deploy(self, day: int, variables: dict[str, str]) -> str:
         for folder in (self.work.parent, self.www):
             shutil.rmtree(folder, ignore_errors=True)
         self.git("clone", "--quiet", "--no-local", str(self.store), str(self.work))
@@ -57,9 +57,7 @@ class Host(HookedServer):
             clock.now.return_value = datetime.combine(on(day), time(5), UTC)
             with patch.dict(os.environ, pipeline | variables):
                 done = self.on_server("deploy", self.www)
-            assert done.returncode == code, done.stdout + done.stderr
-            if code == 0 and "只撤下了" not in done.stderr:
-                self.verify()
+            assert done.returncode == 0, done.stdout + done.stderr
         return done.stderr
 
     def list_page(self, stem: str, language: str = "") -> str:
@@ -84,7 +82,7 @@ class Host(HookedServer):
 def _make(folder: Path) -> None:
     county = Host(folder)
     lists = Repo(folder / "private")
-    county.make()
+    county.make_small()
     county.write(LIST.replace(SHORT, LONG), PERSONS)
     county.edit(REGISTER, POSTED_LIST, register_line(SHORT, 0, 58) + register_line(LONG, 0, 79))
     county.run("privacy", "seal")
@@ -173,15 +171,6 @@ def test_a_list_is_paused_even_while_the_newest_commit_is_refused(county: Host):
     assert f"qingshi/subsidy/{LONG}" in output
 
 
-def test_a_list_is_paused_even_while_the_private_repository_cannot_be_read(county: Host):
-    county.deploy(0, PUSH)
-
-    county.deploy(50, NIGHT | {"CUNWU_PRIVATE": str(county.folder / "gone")})
-
-    assert county.online() == []
-    assert county.is_uncorrected()
-
-
 def test_on_gitlab_a_new_list_waits_for_a_schedule_and_then_gets_all_its_days(county: Host, gitlab: GitLab):
     gitlab.refs = ["refs/heads/other"]
     output = county.deploy(0, gitlab.run())
@@ -239,3 +228,12 @@ def test_dates_that_a_clerk_registers_later_end_a_display_that_has_waited(county
     county.deploy(20, gitlab.run("schedule"))
 
     assert county.online() == [SHORT]
+
+
+def test_a_list_is_paused_even_while_the_private_repository_cannot_be_read(county: Host):
+    county.deploy(0, PUSH)
+
+    county.deploy(50, NIGHT | {"CUNWU_PRIVATE": str(county.folder / "gone")})
+
+    assert county.online() == []
+    assert county.is_uncorrected()

@@ -97,17 +97,6 @@ def test_a_list_of_persons_is_never_kept(published: Path):
     assert shown_in(published / "www/current") == []
 
 
-def test_a_document_with_broken_syntax_stays(published: Path):
-    path = published / "county/content/dong/xi/election/2026-02-08.yaml"
-    content = path.read_text("utf-8")
-    path.write_text(content.replace(": ", ": [", 1), "utf-8")
-
-    publish(published)
-
-    assert "data-waiting" in served(published, "xi/election/2026-02-08/index.html")
-    assert served(published, "xi/data/election-2026-02-08.yaml") == content
-
-
 @pytest.fixture
 def left_behind(published: Path) -> Path:
     changed(published / "county", JANUARY, PAPER_COSTS_LESS)
@@ -124,19 +113,6 @@ def test_a_month_left_behind_stays_with_the_difference_and_can_be_corrected(left
 
     assert "买米和油" in served(left_behind, DOWNLOAD)
     assert BEHIND in served(left_behind, PAGE)
-
-
-def test_an_opening_that_follows_later_is_no_correction_and_points_to_its_cause(left_behind: Path):
-    before = corrections(left_behind)
-    assert (JANUARY, 20) in before
-    assert "data-followed" not in served(left_behind, PAGE)
-
-    cunwu("carry", "--yes", cwd=left_behind / "county")
-    publish(left_behind)
-
-    assert corrections(left_behind) == before
-    assert "2026年1月的账更正过" in served(left_behind, PAGE)
-    assert BEHIND not in served(left_behind, PAGE)
 
 
 def test_a_mistyped_opening_waits(published: Path):

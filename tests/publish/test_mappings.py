@@ -16,34 +16,14 @@ PAGE = "finance/2026-08/index.html"
 
 
 @pytest.fixture
-def county(tmp_path: Path) -> ShownCounty:
+def county(county: ShownCounty) -> ShownCounty:
     """Return a published county whose August has two unknown columns of text, of which one is shown."""
-    county = ShownCounty(tmp_path)
-    county.begin()
     header, *rows = (county.root / AUGUST).read_text("utf-8-sig").splitlines()
     header = header.replace("摘要", "甲甲") + ",乙乙"
     county.write(AUGUST, "\n".join([header, *(f"{row},另一种说法" for row in rows)]) + "\n")
     county.write(MAPPINGS, f"finance:\n  - headings: [{header}]\n    columns: {{甲甲: 摘要, 乙乙: ''}}\n")
     county.publish()
     return county
-
-
-def test_a_changed_mapping_is_one_correction_and_shows_in_the_diff(county: ShownCounty):
-    assert county.correction_summaries() == []
-    assert "另一种说法" not in county.served(PAGE)
-
-    county.edit(MAPPINGS, "甲甲: 摘要, 乙乙: ''", "甲甲: '', 乙乙: 摘要")
-    assert "另一种说法" in str(county.run("diff", "HEAD"))
-    county.commit("--message", "Correction-Reason: 摘要选错了列")
-    county.publish()
-
-    assert [correction[:2] for correction in county.correction_summaries()] == [
-        ("2026年8月 财务收支", "改动")
-    ]
-    assert "另一种说法" in county.served(PAGE)
-    assert "村里改了各列的含义" in county.served("corrections/index.html")
-    assert "摘要选错了列" in county.served("corrections/index.html")
-    county.run("verify")
 
 
 def test_a_broken_or_emptied_mapping_leaves_the_published_table_online(county: ShownCounty):

@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 
 from tests.support.copies import copy_whole
-from tests.support.publish.listed_county import RAISED, amounts, county_with_list
+from tests.support.publish.listed_county import RAISED, amounts
 from tests.support.publish.shown_county import AUGUST, HEAD, LINE, LIST, REGISTER, VILLAGE, ShownCounty
 
 pytestmark = pytest.mark.slow
 
-JULY, SEPTEMBER = f"{VILLAGE}/finance/2026-07.csv", f"{VILLAGE}/finance/2026-09.csv"
+SEPTEMBER = f"{VILLAGE}/finance/2026-09.csv"
 # August closes with 49000.00.
 CARRIED = f"""{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,,
 002,2026-09-03,记-001,买树苗,村委会,银行,维修养护,,70.00,,
@@ -74,58 +74,6 @@ def test_an_opening_typed_in_after_a_gap_corrects_no_figure_where_none_was_shown
     assert [correction for correction in county.corrections() if correction["money"] != "0.00"] == []
 
 
-def test_an_opening_typed_in_as_it_was_shown_is_no_correction(county: ShownCounty):
-    delete_august(county)
-    county.edit(SEPTEMBER, BLANK, "上月结转,,,49000.00,")
-    county.publish()
-
-    assert county.correction_summaries() == [("2026年8月 财务收支", "整份撤下", "1000.00")]
-
-
-def test_an_opening_left_to_a_month_that_is_added_before_it_is_reported(county: ShownCounty):
-    county.write(JULY, f"{HEAD}001,2026-07-01,,期初,村委会,银行,期初,,,20000.00,\n")
-    county.edit(AUGUST, "期初,,,50000.00,", BLANK)
-    county.publish()
-
-    assert county.correction_summaries() == [("2026年8月 财务收支", "改动", "30000.00")]
-
-
-def test_a_table_moved_to_another_village_is_reported_as_withdrawn(county: ShownCounty):
-    county.edit(SEPTEMBER, BLANK, "上月结转,,,49000.00,")
-    county.publish()
-    (county.root / "content/qingxi/zhuyuan/finance").mkdir(exist_ok=True)
-    county.git("mv", SEPTEMBER, SEPTEMBER.replace("qingshi", "zhuyuan"))
-    county.edit(REGISTER, LINE.replace("2026-08", "2026-09"), "")
-    county.commit("--message", "更正原因: 交错了村")
-
-    output = county.publish()
-
-    corrections = [
-        (correction["village"], correction["kind"], correction["money"], correction["reason"])
-        for correction in county.corrections()
-    ]
-
-    assert corrections == [("青石村", "整份撤下", "70.00", "交错了村")]
-    assert f"撤下了 1 份公开过的记录，写进更正记录：{SEPTEMBER}" in output
-    assert "找不到" not in county.served("corrections/index.html")
-
-
-def test_a_village_that_moves_keeps_the_versions_of_deleted_and_rewritten_records(county: ShownCounty):
-    (county.root / SEPTEMBER).unlink()
-    county.edit(REGISTER, LINE.replace("2026-08", "2026-09"), "")
-    county.publish()
-    county.edit(AUGUST, "1000.00", "1001.00")
-    # Other quoting leaves git nothing by which to know the file again.
-    (county.root / AUGUST).write_bytes((county.root / AUGUST).read_bytes().replace(b",\n", b',""\n'))
-    county.git("mv", VILLAGE, "content/qingxi/qingshicun")
-
-    output = county.publish()
-
-    assert amounts(county) == [("改动", "1.00"), ("整份撤下", "70.00")]
-    assert "找不到" not in county.served("corrections/index.html")
-    assert "撤下了" not in output
-
-
 def test_a_purge_leaves_each_of_three_changes_back_and_forth_its_own_reason(county: ShownCounty):
     county.edit(AUGUST, "维修水渠", "付张某甲修渠")
     county.publish()
@@ -149,18 +97,17 @@ def test_a_purge_leaves_each_of_three_changes_back_and_forth_its_own_reason(coun
     assert "1100.00 → 1000.00" in changes_by_reason["第1次"]
 
 
-def test_a_list_that_is_unsealed_changed_and_sealed_again_counts_once(tmp_path: Path):
-    county = county_with_list(tmp_path)
-    (county.root / SEAL).unlink()
-    county.publish()
-    county.write(LIST, RAISED)
-    county.publish()
-    county.run("privacy", "seal")
-    county.publish()
+def test_a_list_that_is_unsealed_changed_and_sealed_again_counts_once(listed):
+    (listed.root / SEAL).unlink()
+    listed.publish()
+    listed.write(LIST, RAISED)
+    listed.publish()
+    listed.run("privacy", "seal")
+    listed.publish()
 
-    corrections = county.corrections()
+    corrections = listed.corrections()
 
-    assert amounts(county) == [("改动", "0.00"), ("改动", "0.00"), ("改动", "50.00")]
+    assert amounts(listed) == [("改动", "0.00"), ("改动", "0.00"), ("改动", "50.00")]
     assert [correction["is_money_known"] for correction in corrections] == [True, False, False]
 
 

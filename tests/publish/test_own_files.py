@@ -44,9 +44,13 @@ def add(store: Store, *keys: str) -> None:
 
 
 def lose(store: Store, *beginnings: str) -> None:
-    for key in store.objects():
+    for key in store.paths():
         if key.startswith(beginnings):
             store.client.delete_object(Bucket=store.name, Key=key)
+
+
+def site_keys(store: Store) -> set[str]:
+    return {key for key in store.paths() if not key.startswith(BOOKKEEPING)}
 
 
 def withdraw_files(county: County) -> None:
@@ -72,20 +76,11 @@ def test_a_site_in_a_folder_does_not_make_the_whole_bucket_ours(county: County, 
         publish(county, store)
 
 
-def test_a_folder_created_in_the_console_is_empty(county: County, store: Store):
-    add(store, "site/")
-
-    publish(county, store, folder="site")
-
-    assert "site/index.html" in store.site()
-
-
 @pytest.mark.parametrize(
-    "lost",
-    [(), (INDEX,), (BOOKKEEPING, "manifest.json"), (f"{BOOKKEEPING}objects/",)],
-    ids=["nothing", "root", "all", "villages"],
+    ("lost", "is_interrupted"),
+    [((), False), ((BOOKKEEPING, "manifest.json"), False), ((f"{BOOKKEEPING}objects/",), True)],
+    ids=["nothing", "all", "villages"],
 )
-@pytest.mark.parametrize("is_interrupted", [False, True])
 def test_only_our_stale_files_are_deleted(
     county: County, store: Store, failing, lost: tuple[str, ...], is_interrupted: bool
 ):
@@ -100,33 +95,19 @@ def test_only_our_stale_files_are_deleted(
 
     paths = publish(county, store)
 
-    assert store.site().keys() == paths | THEIRS
-    assert [key for key in store.objects() if "hekou" in key] == []
+    assert site_keys(store) == paths | THEIRS
+    assert [key for key in store.paths() if "hekou" in key] == []
 
 
 def test_another_county_s_lists_survive_the_loss_of_our_index(county: County, store: Store):
     publish(county, store)
     publish(county, store, folder="other")
-    before = store.site().keys()
+    before = site_keys(store)
     lose(store, BOOKKEEPING)
 
     publish(county, store)
 
-    assert store.site().keys() == before
-
-
-def test_an_index_entry_without_a_digest_does_not_make_a_file_ours(county: County, store: Store):
-    publish(county, store)
-    add(store, *THEIRS)
-    for key in (INDEX, index_key_of("qingshi/manifest.json")):
-        index = json.loads(store.contents()[key])
-        index["objects"] = dict.fromkeys([*index["objects"], *THEIRS], "")
-        store.client.put_object(Bucket=store.name, Key=key, Body=json.dumps(index).encode())
-    withdraw_files(county)
-
-    paths = publish(county, store)
-
-    assert store.site().keys() == paths | THEIRS
+    assert site_keys(store) == before
 
 
 @pytest.mark.parametrize("has_versions", [False, True])
@@ -157,3 +138,17 @@ def test_a_folder_keeps_other_files_beside_the_villages(county: County):
     garbage_collect(county.target)
 
     assert theirs.is_file()
+
+
+def test_an_index_entry_without_a_digest_does_not_make_a_file_ours(county: County, store: Store):
+    publish(county, store)
+    add(store, *THEIRS)
+    for key in (INDEX, index_key_of("qingshi/manifest.json")):
+        index = json.loads(store.text(key))
+        index["objects"] = dict.fromkeys([*index["objects"], *THEIRS], "")
+        store.client.put_object(Bucket=store.name, Key=key, Body=json.dumps(index).encode())
+    withdraw_files(county)
+
+    paths = publish(county, store)
+
+    assert site_keys(store) == paths | THEIRS

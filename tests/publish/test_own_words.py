@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 from frictionless import validate
 
@@ -15,9 +13,7 @@ WORDS = "content/qingxi/qingshi/words.csv"
 PAGE = "finance/2026-08/index.html"
 
 
-def test_only_a_line_that_changes_a_shown_sum_is_a_correction(tmp_path: Path):
-    county = ShownCounty(tmp_path)
-    county.begin()
+def test_only_a_line_that_changes_a_shown_sum_is_a_correction(county: ShownCounty):
     county.edit(AUGUST, "维修养护", "水渠款")
     county.publish()
     before = county.correction_summaries()
@@ -41,9 +37,7 @@ def test_only_a_line_that_changes_a_shown_sum_is_a_correction(tmp_path: Path):
     county.run("verify")
 
 
-def test_a_person_in_a_sub_account_reaches_no_file_of_the_site_even_as_a_correction(tmp_path: Path):
-    county = ShownCounty(tmp_path)
-    county.begin()
+def test_a_person_in_a_sub_account_reaches_no_file_of_the_site_even_as_a_correction(county: ShownCounty):
     county.edit(AUGUST, "维修养护", "113 内部往来-覃某庚")
     county.publish()
     assert "往来款" in county.served(PAGE)

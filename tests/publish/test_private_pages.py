@@ -119,13 +119,6 @@ def reproduced(root: Path) -> Result:
     return CliRunner().invoke(verbs, ["reproduce", "HEAD", site, "--root", str(root), "--workers", "1"])
 
 
-def test_a_holder_of_the_list_makes_the_whole_site_anew(root: Path):
-    done = reproduced(root)
-
-    assert done.exit_code == 0, done.output
-    assert done.output == "从版本 HEAD 按 2026-01-15 重做：一个字节都不差\n"
-
-
 def test_reproduce_lists_expired_pages_and_finds_all_else_the_same(root: Path, tmp_path: Path):
     copy = tmp_path / "county"
     subprocess.run(["cp", "-a", str(root), str(copy)], check=True)

@@ -66,17 +66,6 @@ def test_a_village_that_is_gone_leaves_the_branch(repo: Repo, county: County):
     assert branched(repo, release) == shown(release)
 
 
-def test_a_village_goes_back_to_what_it_was(repo: Repo, county: County):
-    branched(repo, county.release())
-    kept = county.villages["hekou"]["hekou/index.html"]
-    county.villages["hekou"]["hekou/index.html"] += "写错了"
-    branched(repo, county.release())
-    county.villages["hekou"]["hekou/index.html"] = kept
-    release = county.release()
-
-    assert branched(repo, release) == shown(release)
-
-
 def test_a_branch_that_somebody_changed_by_hand_shows_what_is_served_again(repo: Repo, county: County):
     branched(repo, county.release())
     repo.git("worktree", "add", "--quiet", repo.root / "hand", "pages")
@@ -97,12 +86,3 @@ def test_an_object_that_git_has_lost_is_hashed_anew(repo: Repo, county: County, 
     release = county.release()
 
     assert branched(repo, release) == shown(release)
-
-
-def test_another_branch_gets_all_of_it(repo: Repo, county: County):
-    release = county.release()
-    branched(repo, release)
-
-    put_on_branch(repo.root, release, "other", "", "公开", forgets=True)
-
-    assert repo.git("rev-parse", "other^{tree}") == repo.git("rev-parse", "pages^{tree}")

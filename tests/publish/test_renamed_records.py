@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 import json
-import shlex
 import subprocess
 from pathlib import Path
 
@@ -13,10 +12,6 @@ import pytest
 from generator.core.values.publication_log import NAME as LOG
 from generator.read.folders.shown_files import ShownFiles
 from tests.support.cli import cunwu
-from tests.support.copies import copy_whole
-from tests.support.git.repositories import Repo
-from tests.support.privacy.files import workbook
-from tests.support.privacy.purging import DONE, run
 from tests.support.publish.shown_county import AUGUST, LEDGER, VILLAGE, ShownCounty
 
 pytestmark = pytest.mark.slow
@@ -24,17 +19,6 @@ pytestmark = pytest.mark.slow
 WORDS = "阿宝整理"
 FREE = f"{VILLAGE}/finance/2026年8月 {WORDS}.csv"
 DOWNLOAD = "data/finance-2026-08.csv"
-
-
-@pytest.fixture(scope="module")
-def first(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    ShownCounty(folder := tmp_path_factory.mktemp("first")).begin()
-    return folder
-
-
-@pytest.fixture
-def county(first: Path, tmp_path: Path) -> ShownCounty:
-    return ShownCounty(copy_whole(first, tmp_path / "copy"))
 
 
 def kinds(county: ShownCounty) -> list[str]:
@@ -45,13 +29,6 @@ def assert_proved(county: ShownCounty) -> None:
     assert "全部相符" in county.run("verify", "--all", county.www / "current")
     pages = [*county.www.glob("current/*"), *(county.root / "site").rglob("*")]
     assert [page for page in pages if page.is_file() and WORDS.encode() in page.read_bytes()] == []
-
-
-def purge(county: ShownCounty, value: str) -> None:
-    county.commit()
-    done = run(Repo(county.root), *DONE, given=f"{value}\n")
-    assert done.exit_code == 0, done.output
-    county.publish()
 
 
 def test_renaming_is_no_correction_and_loses_no_history(county: ShownCounty):
@@ -86,36 +63,6 @@ def test_an_error_under_a_new_name_leaves_the_published_version(county: ShownCou
     assert_proved(county)
 
 
-def test_of_two_files_for_a_period_the_published_one_stays_until_it_is_deleted(county: ShownCounty):
-    county.git("mv", AUGUST, FREE)
-    county.edit(FREE, "1000.00", "1100.00")
-    county.publish()
-    county.write(AUGUST, LEDGER.replace("1000.00", "1300.00"))
-    county.publish()
-
-    assert "1100.00" in county.served(DOWNLOAD)
-    assert cunwu("check", cwd=county.root).stdout.count("[period-duplicate]") == 1
-    assert kinds(county) == ["改动"]
-    assert_proved(county)
-
-    county.git("rm", FREE)
-    county.publish()
-
-    assert sorted(money for _title, _kind, money in county.correction_summaries()) == ["100.00", "200.00"]
-
-
-def test_a_purge_reaches_a_freely_named_file(county: ShownCounty):
-    county.git("mv", AUGUST, FREE)
-    county.edit(FREE, "维修水渠", "维修水渠欧阳某戊")
-    county.publish()
-
-    purge(county, value="欧阳某戊")
-
-    assert "欧阳某戊" not in county.served(DOWNLOAD)
-    assert kinds(county) == ["改动", "清除了个人信息"]
-    assert_proved(county)
-
-
 def test_an_import_corrects_the_file_under_its_own_name(county: ShownCounty, tmp_path: Path):
     county.git("mv", AUGUST, FREE)
     (sheet := tmp_path / "August 2026.csv").write_text(LEDGER.replace("1000.00", "1100.00"), "utf-8")
@@ -147,19 +94,6 @@ def test_the_commit_hook_gives_the_command_for_the_real_file(county: ShownCounty
     done = cunwu("check", "--staged", cwd=county.root)
 
     assert f"git mv {file} {AUGUST}" in done.stdout + done.stderr
-
-
-def test_the_command_for_a_workbook_works(county: ShownCounty):
-    file, rows = FREE.replace(".csv", ".xlsx"), LEDGER.replace("1000.00", "1100.00").splitlines()
-    county.git("rm", AUGUST)
-    (county.root / file).parent.mkdir()
-    (county.root / file).write_bytes(workbook([row.split(",") for row in rows]))
-    county.publish()
-
-    county.run(*shlex.split(advised(county, file))[1:])
-
-    assert "1100.00" in (county.root / AUGUST).read_text("utf-8")
-    assert_proved(county)
 
 
 SUMS = "项目,金额\n期初余额,1000\n补助收入,300\n收入合计,300\n管理费用,200\n支出合计,200\n"

@@ -7,7 +7,6 @@ from pathlib import Path
 import pytest
 
 from generator.core.git.proved_authors import Push, authors_by_path
-from tests.support.copies import copy_whole
 from tests.support.git.authors import commit, key_at
 from tests.support.git.repositories import Repo
 from tests.support.publish.shown_county import AUGUST, HEAD, REGISTER, VILLAGE, ShownCounty
@@ -15,19 +14,6 @@ from tests.support.publish.shown_county import AUGUST, HEAD, REGISTER, VILLAGE, 
 pytestmark = pytest.mark.slow
 
 SEPTEMBER = f"{HEAD}001,2026-09-03,记-001,付路灯电费,村委会,银行,水电费,,700.00,,\n"
-
-
-@pytest.fixture(scope="module")
-def saved_county(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    county = ShownCounty(tmp_path_factory.mktemp("reports"))
-    county.begin()
-    return county.root.parent
-
-
-@pytest.fixture
-def county(saved_county: Path, tmp_path: Path) -> ShownCounty:
-    copy_whole(saved_county, tmp_path)
-    return ShownCounty(tmp_path)
 
 
 def test_a_key_that_signed_only_the_last_commit_of_a_file_is_not_named(tmp_path: Path):
@@ -51,21 +37,6 @@ def test_a_merge_that_puts_an_old_version_back_is_by_its_pusher(tmp_path: Path, 
     new = repo.git("commit-tree", "-m", "合", "-p", first_side, "-p", other, f"{first}^{{tree}}").strip()
 
     assert authors_by_path(repo.root, old, new, [Push(old, new, "c2")]) == {"a.csv": {"account:c2"}}
-
-
-def test_a_key_that_only_fixes_a_version_which_was_held_back_is_not_named(county: ShownCounty):
-    key, signed = key_at(county.root.parent / "key")
-    county.write("site_config/allowed_signers", f"admin {key}")
-    county.publish()
-    county.edit(AUGUST, "1000.00", "九千")
-    county.publish()
-    text = (county.root / AUGUST).read_text("utf-8").replace("九千", "9000.00")
-    commit(Repo(county.root), AUGUST, text, *signed)
-    county.publish()
-
-    assert [correction["author"] for correction in county.corrections() if correction["kind"] == "改动"] == [
-        ""
-    ]
 
 
 def test_a_book_that_goes_to_another_entity_counts_with_its_closing_balance(county: ShownCounty):

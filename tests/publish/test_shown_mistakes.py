@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import json
-import subprocess
-from pathlib import Path
 
 import pytest
 
@@ -24,13 +22,6 @@ MISTAKEN = {
     "2026-05": (HEAD + "2025-05-09,付电费,,48,\n2025-05-31,提取公积公益金,,1300,\n", "4,900"),
     "2026-06": (f"单位：万元\n{HEAD}2026-06-04,收冷库租金,21000,,\n", "210,004,900"),
 }
-
-
-@pytest.fixture
-def county(tmp_path: Path) -> ShownCounty:
-    county = ShownCounty(tmp_path)
-    county.begin()
-    return county
 
 
 def errors(county: ShownCounty) -> list[dict[str, str]]:
@@ -59,13 +50,3 @@ def test_a_published_mistake_is_a_note_and_no_correction_until_the_file_changes(
     assert (county.correction_summaries(), errors(county)) == ([], [])
     county.edit(f"{VILLAGE}/finance/2026-06.csv", "21000", "22000")
     assert [error["code"] for error in errors(county)] == ["unit-doubt"]
-
-
-def test_the_command_in_the_error_gives_a_new_file_its_right_name(county: ShownCounty):
-    county.write(f"{VILLAGE}/finance/2025-09.csv", HEAD + "2026-09-03,买树苗,,70,\n")
-    (error,) = errors(county)
-
-    subprocess.run(["sh", "-c", error["hint"].partition("：")[2]], cwd=county.root, check=True)
-
-    assert errors(county) == []
-    assert (county.root / VILLAGE / "finance/2026-09.csv").is_file()

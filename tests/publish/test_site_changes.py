@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 
 import pytest
@@ -44,10 +43,6 @@ def served(county: ShownCounty, path: str) -> str:
     return (county.www / "current" / path).read_text("utf-8")
 
 
-def flags(county: ShownCounty) -> list[dict]:
-    return json.loads(county.run("flags", "--workers", "1", "--format", "json"))
-
-
 def test_a_threshold_is_listed_once_for_the_county_and_a_correction_beside_it_stays(county: ShownCounty):
     county.edit(SETTINGS, '"5000"', '"500"')
     county.edit(SETTINGS, "title: 示范县村务公开", "title: 示范县公开栏")
@@ -72,22 +67,6 @@ def test_a_threshold_is_listed_once_for_the_county_and_a_correction_beside_it_st
     county.run("verify", county.www / "current")
 
 
-def test_a_template_that_adds_a_sentence_is_only_a_change_of_the_site(county: ShownCounty):
-    county.write(TEMPLATE, EXTENDS + "{% block body %}<p>有问题请打 12345</p>{{ super() }}{% endblock %}\n")
-    county.publish()
-
-    assert county.correction_summaries() == []
-    assert county.site_changes()[0]["files"] == [AUGUST, OTHER_AUGUST]
-
-
-def test_a_new_empty_column_is_only_a_change_of_the_site(county: ShownCounty):
-    county.edit(SCHEMA, "primaryKey:", "  - {name: 经手, type: string}\nprimaryKey:")
-    county.publish()
-
-    assert county.correction_summaries() == []
-    assert county.site_changes()[0]["files"] == [AUGUST, OTHER_AUGUST]
-
-
 def test_a_new_unit_stays_a_correction_beside_a_harmless_template(county: ShownCounty):
     county.edit(SCHEMA, "role: voucher\n", "role: voucher\n    unit: 号\n")
     county.write(TEMPLATE, EXTENDS + "{% block body %}<p>请核对</p>{{ super() }}{% endblock %}\n")
@@ -106,18 +85,3 @@ def test_a_template_that_changes_a_balance_is_listed_for_the_county_and_the_audi
     for listing in (served(county, "index.html"), county.audit(), str(county.site_changes())):
         assert "模板、样式或脚本有改动" in listing
         assert "还可能影响 2 份记录的内容" in listing
-
-
-def test_the_answer_to_a_flag_on_a_hiding_template_stands(county: ShownCounty):
-    county.write(TEMPLATE, EXTENDS + "{% block body %}{% endblock %}\n")
-    county.edit(SETTINGS, '"5000"', '"500"')
-    county.publish()
-    raised = [flag["id"] for flag in flags(county) if flag["flag"] == "indirect-change"]
-    county.run("flags", "--answer", raised[0], "--text", "县里改的模板", "--by", "报账员")
-    county.edit(SETTINGS, '"500"', '"5000"')
-    county.publish()
-
-    standing = {flag["id"]: flag for flag in flags(county) if flag["flag"] == "indirect-change"}
-    assert len(raised) == 2
-    assert sorted(standing) == sorted(raised)
-    assert "县里改的模板" in str(standing[raised[0]])

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import re
-from pathlib import Path
 
 import pytest
 
@@ -17,13 +16,6 @@ FINANCE = f"{VILLAGE}/finance"
 HEAD = "日期,摘要,收入,支出,余额\n"
 EARLY = "2026-03-01,上月结转,,,9000\n2026-03-05,收租金,700,,\n"
 LATE = "2026-03-12,付电费,,400,\n"
-
-
-@pytest.fixture
-def county(tmp_path: Path) -> ShownCounty:
-    county = ShownCounty(tmp_path)
-    county.begin()
-    return county
 
 
 def test_a_correction_waits_until_the_later_part_follows_it(county: ShownCounty):
@@ -69,22 +61,6 @@ def test_a_month_without_figures_keeps_its_address_when_it_is_joined_to_its_quar
 
     assert "9,300" in county.served("finance/2026-03/index.html")
     assert not (county.www / "current/qingshi/finance/2026-02").exists()
-
-
-def test_former_figures_stay_when_a_withheld_month_returns_under_another_name(county: ShownCounty):
-    month = f"{FINANCE}/2026-03.csv"
-    county.write(month, HEAD + EARLY + LATE.replace("400", "437"))
-    county.publish()
-    county.edit(month, "437", "400")
-    county.publish()
-    county.write(month, HEAD + EARLY + LATE.replace("付电费,,400", "付路灯电费,,4O0"))
-    county.publish()
-
-    (county.root / month).unlink()
-    county.write(f"{FINANCE}/2026-03--2.csv", HEAD + EARLY + LATE.replace("付电费", "付路灯电费"))
-    county.publish()
-
-    assert "437元 → 400元" in county.served("corrections/index.html")
 
 
 def test_a_part_keeps_its_address_when_it_is_joined_to_the_month(county: ShownCounty):

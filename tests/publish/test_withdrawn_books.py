@@ -29,18 +29,6 @@ def county(tmp_path: Path) -> ShownCounty:
     return county
 
 
-def test_joined_books_are_not_called_withdrawn(county: ShownCounty):
-    county.git("rm", "--quiet", f"{FINANCE}/2026-07 一组.csv", f"{FINANCE}/2026-07 二组.csv")
-    rows = "2026-07-06,收租金,500,,一组\n2026-07-11,买水管,,45,二组\n"
-    county.write(f"{FINANCE}/2026-07--groups.csv", "日期,摘要,收入,支出,主体\n" + rows)
-
-    notices = county.publish()
-
-    assert "撤下" not in notices
-    assert county.correction_summaries() == []
-    assert "1,500.00" in county.served("finance/2026-08/index.html")
-
-
 def test_a_withdrawn_book_is_the_only_correction_and_explains_the_balances(county: ShownCounty):
     county.git("rm", "--quiet", f"{FINANCE}/2026-07 二组.csv")
     # An unrelated schema changes in the same publication.

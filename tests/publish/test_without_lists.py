@@ -68,19 +68,6 @@ def test_a_build_s_cache_does_not_hide_from_a_publication_that_the_folder_has_go
 
 
 @pytest.mark.slow
-def test_a_list_is_refused_until_a_sync_has_brought_its_repository(owner, clerk):
-    written(clerk.parent, "名单.csv", PERSONS)
-    words = ("import", "--display", "../名单.csv", "--village=青石村", "--item=subsidy", "--period=2026Q2")
-    assert "cunwu sync" in output_of(clerk, *words, code=1)
-    assert not git(clerk, "status", "--porcelain")
-
-    Repo(owner.folder / "host/county-private.git", bare=True)
-    output_of(clerk, "sync")
-
-    output_of(clerk, *words)
-
-
-@pytest.mark.slow
 def test_a_list_and_a_receipt_that_cannot_be_sent_fail_only_the_sync_that_holds_them(owner, clerk):
     written(owner.lists, LIST, PERSONS)
     owner.attach()

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
 from tests.support.publish.shown_county import AUGUST, LEDGER, ShownCounty
@@ -12,13 +10,6 @@ from tests.support.yaml_tables import converted
 pytestmark = pytest.mark.slow
 
 AS_YAML = AUGUST.replace(".csv", ".yaml")
-
-
-@pytest.fixture
-def county(tmp_path: Path) -> ShownCounty:
-    county = ShownCounty(tmp_path)
-    county.begin()
-    return county
 
 
 def convert(county: ShownCounty, text: str = LEDGER) -> None:

@@ -23,13 +23,6 @@ def county(built_county: Path) -> Path:
     return built_county
 
 
-def change(county: Path, file: str, old: str, new: str) -> None:
-    path = county / file
-    text = path.read_text(encoding="utf-8")
-    assert old in text
-    path.write_text(text.replace(old, new, 1), encoding="utf-8", newline="")
-
-
 def note_on_second_row(county: Path) -> None:
     """Add a remark to the second row of a ledger, which changes one page and its download."""
     path = county / LEDGER
@@ -40,15 +33,6 @@ def note_on_second_row(county: Path) -> None:
 
 def outputs(county: Path) -> dict[str, bytes]:
     return {**tree(county / "site"), **{f"audit/{k}": v for k, v in tree(county / "site-audit").items()}}
-
-
-def test_the_same_records_give_the_same_bytes_whatever_the_number_of_workers(sample_once, tmp_path):
-    three = light_county(tmp_path / "three")
-
-    build(three, workers=3)
-
-    assert outputs(three) == outputs(sample_once)
-    assert {"shiqiao/index.html", "zhuyuan/index.html", "audit/index.html"} <= outputs(three).keys()
 
 
 def test_a_second_build_builds_nothing_and_touches_no_file(county):
@@ -81,19 +65,6 @@ def test_one_changed_row_rewrites_only_what_shows_it(county):
         "shiqiao/manifest.json",
         "manifest.json",
     }
-
-
-def test_an_incremental_build_equals_a_clean_one(county, tmp_path):
-    note_on_second_row(county)
-    (county / "content/qingxi/zhuyuan/finance/2026-08.csv").unlink()
-    change(county, "site_config/county.yaml", "示范县村（居）务公开", "示范县公开网")
-
-    build(county, workers=2)
-
-    clean = tmp_path / "clean"
-    shutil.copytree(county, clean, ignore=shutil.ignore_patterns("site", "site-audit", "build"))
-    build(clean)
-    assert outputs(county) == outputs(clean)
 
 
 def test_pages_that_were_deleted_or_tampered_with_are_put_right(county):

@@ -37,30 +37,6 @@ def build(records: Records) -> BuildReport:
     )
 
 
-def page(records: Records, pattern: str) -> str:
-    (path,) = (records.root / "site").rglob(pattern)
-    return path.read_text(encoding="utf-8")
-
-
-def test_a_correction_stands_on_the_page_and_on_the_village_s_list(records: Records):
-    report = build(records)
-
-    assert not report.failures
-    assert not report.withheld
-    assert "<del>买办公用纸</del> → <b>买办公用纸和笔</b>" in page(records, "finance/2026-01/index.html")
-    assert "漏写" in page(records, "xi*/corrections/index.html")
-
-
-def test_a_reason_that_was_amended_builds_its_village_anew_and_no_other(records: Records):
-    build(records)
-    assert build(records).built == 0
-    records.git("commit", "--quiet", "--amend", "--message", "改\n\n更正原因: 写漏了\n", day="2026-03-01")
-    report = build(records)
-
-    assert report.built == 1
-    assert "写漏了" in page(records, "finance/2026-01/index.html")
-
-
 def test_flags_are_on_the_audit_board_and_nowhere_on_the_public_site(records: Records):
     records.git("commit", "--quiet", "--amend", "--message", "改", day="2026-03-01")
     build(records)

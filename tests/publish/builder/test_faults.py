@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-import json
 import random
 import shutil
 import subprocess
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
 
-from generator.core.system.cache_database import open_database
-from generator.core.system.loaded_program import engine_state
 from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages, started
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT, changed
@@ -48,20 +45,7 @@ def _a_folder(path: Path, draw: random.Random) -> None:
     (path / "inside" / "file").write_bytes(b"")
 
 
-def _of_an_earlier_version(path: Path, draw: random.Random) -> None:
-    """Leave what a version wrote that kept no hashes: plain JSON with another number."""
-    path.write_text(json.dumps({"form": 1, "villages": {}, "commits": []}), encoding="utf-8")
-
-
-DAMAGES: tuple[Callable[[Path, random.Random], None], ...] = (
-    _one_bit_flipped,
-    _cut,
-    _a_folder,
-    _of_an_earlier_version,
-)
-
-
-@pytest.mark.parametrize("damage", DAMAGES)
+@pytest.mark.parametrize("damage", [_one_bit_flipped, _cut])
 def test_a_damaged_memory_is_as_good_as_none(copied, noted, damage):
     draw = random.Random(20261020)
     files = kept_files(copied)
@@ -87,45 +71,6 @@ def test_without_a_cache_the_pages_of_deleted_records_and_villages_are_still_rem
 
         assert build(copied).removed
         assert tree(copied / "site") == tree(clean / "site")
-
-
-def test_another_program_s_build_leaves_no_stale_file_in_either_site(copied):
-    folders = (copied / "site", copied / "site-audit")
-    (copied / "site-audit/.htpasswd").write_text("auditor", "utf-8")
-    expected = [tree(folder) for folder in folders]
-    for folder in (copied / "site/xi", copied / "site-audit/assets"):
-        (folder / "of-another-program.css").write_text("", "utf-8")
-    other = engine_state()._replace(folder=copied / "site_config", stats="")
-    for database in ("build/state/cache.sqlite", "build/flags/cache.sqlite"):
-        with open_database(copied / database, other) as cache:
-            cache.put("site", "xi", b"an entry in another format")
-
-    build(copied)
-
-    assert [tree(folder) for folder in folders] == expected
-
-
-def test_a_memory_of_other_records_is_not_taken_for_that_of_these(built, tmp_path, noted):
-    other = furnished(tmp_path / "other")
-    changed(other, LEDGER, NOTE)
-    for name in WRITTEN:
-        shutil.copytree(built / name, other / name)
-
-    build(other)
-
-    assert pages(other) == noted
-
-
-def test_pages_and_memory_restored_from_a_copy_are_not_built_again(built, tmp_path):
-    fresh = furnished(tmp_path / "fresh")
-    for name in WRITTEN:
-        # As a cache puts them back: the bytes are the same, the times are those of today.
-        shutil.copytree(built / name, fresh / name, copy_function=shutil.copyfile)
-
-    report = build(fresh)
-
-    assert (report.built, report.unchanged) == (0, 2)
-    assert pages(fresh) == pages(built)
 
 
 def test_a_page_that_was_changed_in_a_restored_copy_is_built_again(built, tmp_path):

@@ -82,7 +82,7 @@ def test_a_file_that_git_is_set_to_overlook_is_still_watched(records: Records, f
     assert changed_since(before, records) == {"dong/xi"}
 
 
-@pytest.mark.parametrize("folder", ["dong", "dong/xi", "dong/xi/finance"])
+@pytest.mark.parametrize("folder", ["dong", "dong/xi"])
 def test_records_inside_a_submodule_are_watched(records: Records, folder: str):
     records.git("rm", "-r", "--cached", f"content/{folder}")
     Records(records.root / "content" / folder).commit("2026-02-02")

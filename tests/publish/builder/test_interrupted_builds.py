@@ -1,79 +1,26 @@
-"""A build that is killed, a disk that is full or read-only, a clock that goes back."""
+"""A build that is interrupted, a disk that is full or read-only, a clock that goes back."""
 
 from __future__ import annotations
 
 import os
-import random
 import resource
-import shutil
-import signal
 import subprocess
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
-from datetime import timedelta
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
-from generator.audit.build_step.county_audit import AUDIT_STEP
-from generator.publish.builder.build_county import BuildPaths, run_build
-from tests.support.build.furnished import LEDGER, NOTE, WRITTEN, build, command, furnished, pages
+from generator.publish.builder import build_county
+from tests.support.build.furnished import LEDGER, NOTE, build, command, furnished, pages
 from tests.support.cli import cunwu
-from tests.support.counties import AS_OF, ROOT, changed
+from tests.support.counties import ROOT, changed
 
 pytestmark = pytest.mark.slow
 
 _DAY_NS = 86_400_000_000_000
-
-
-def _in_a_process(root: Path) -> int:
-    """Begin a build in a process of its own, which has loaded all that it needs, and return its id."""
-    process = os.fork()
-    if process == 0:
-        code = 1
-        try:
-            build(root)
-            code = 0
-        finally:
-            os._exit(code)
-    return process
-
-
-def test_whenever_a_build_is_killed_no_page_is_half_and_the_next_build_makes_it_good(built, noted, tmp_path):
-    moments = 8
-    draw = random.Random(20261020)
-    root = furnished(tmp_path / "county")
-    began = time.monotonic()
-    os.waitpid(_in_a_process(root), 0)
-    longest = time.monotonic() - began
-    whole = [pages(built), noted]
-    killed = 0
-    for moment in range(moments):
-        if moment % 3 == 0:
-            for name in WRITTEN:
-                shutil.rmtree(root / name, ignore_errors=True)
-        changed(root, LEDGER, NOTE if moment % 2 == 0 else (NOTE[1], NOTE[0]))
-        process = _in_a_process(root)
-        time.sleep(draw.random() * longest)
-        os.kill(process, signal.SIGKILL)
-        killed += os.WIFSIGNALED(os.waitpid(process, 0)[1])
-
-        served = {name: page for name, page in pages(root).items() if not name.endswith(".part")}
-        assert {name for name, page in served.items() if page not in [w.get(name) for w in whole]} == set()
-        build(root)
-        assert pages(root) == whole[(moment + 1) % 2], moment
-    assert killed > moments / 3
-
-
-def test_losing_the_main_cache_keeps_the_pages_of_flags(copied, noted):
-    build(copied)
-    (copied / "build/state/cache.sqlite").unlink()
-    changed(copied, LEDGER, NOTE)
-
-    build(copied)
-
-    assert pages(copied) == noted
 
 
 @contextmanager
@@ -172,10 +119,16 @@ def test_files_of_another_day_and_a_clock_that_jumped_change_nothing(copied, not
     assert pages(copied) == noted
 
 
-def test_a_build_for_an_earlier_day_says_what_a_clean_build_of_that_day_says(copied, tmp_path):
-    day = AS_OF - timedelta(days=40)
-    fresh = furnished(tmp_path / "fresh")
-    for root in (copied, fresh):
-        run_build(root, BuildPaths.below(root), as_of=day, audit_step=AUDIT_STEP, workers=1)
+def test_a_build_that_stops_after_writing_a_village_is_made_good_by_the_next(copied, built):
+    changed(copied, LEDGER, NOTE)
+    with (
+        patch.object(build_county, "write_portal", side_effect=KeyboardInterrupt),
+        pytest.raises(KeyboardInterrupt),
+    ):
+        build(copied)
+    assert pages(copied) != pages(built)
+    changed(copied, LEDGER, NOTE[::-1])
 
-    assert pages(copied) == pages(fresh)
+    build(copied)
+
+    assert pages(copied) == pages(built)

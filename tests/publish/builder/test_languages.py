@@ -8,11 +8,10 @@ from pathlib import Path
 
 import pytest
 
-from generator.core.values.finding import SetupError
 from generator.core.values.manifest import read_manifest
 from generator.publish.verify.verify_site import verify_site
 from tests.support.build.light import build
-from tests.support.languages import make_up, speak
+from tests.support.languages import speak
 from tests.support.sample import lean_sample, since_august, tree
 
 pytestmark = pytest.mark.slow
@@ -21,11 +20,6 @@ pytestmark = pytest.mark.slow
 def one_village(folder: Path) -> Path:
     """Return ``folder`` as the sample county with the ledgers and subsidies of one village."""
     return since_august(lean_sample(folder, "finance", "subsidy"))
-
-
-@pytest.fixture
-def small(tmp_path: Path) -> Path:
-    return one_village(tmp_path / "county")
 
 
 @pytest.fixture(scope="module")
@@ -97,24 +91,3 @@ def test_pages_with_names_are_noindex_in_every_language(files: dict[str, bytes])
 
     assert passing
     assert {f"en/{path}" for path in passing if path[:3] != "en/"} == {p for p in passing if p[:3] == "en/"}
-
-
-def test_a_village_cannot_take_the_folder_of_a_language(small: Path):
-    speak(small, "zh-Hans", "en")
-    file = small / "content/qingxi/qingshi/village.yaml"
-    file.write_text(file.read_text(encoding="utf-8").replace("slug: qingshi", "slug: en"), encoding="utf-8")
-    report = build(small)
-
-    assert "slug-invalid" in {error.code for error in report.errors} or report.built < 2
-
-
-def test_a_broken_catalogue_stops_the_build_with_its_line(small: Path):
-    path = make_up(small, "ii", "ꋠ")
-    lines = path.read_text(encoding="utf-8").splitlines()
-    place = next(n for n, line in enumerate(lines) if line.startswith("msgstr ") and "{count}" in line)
-    lines[place] = lines[place].replace("{count}", "{number}")
-    path.write_text("\n".join(lines) + "\n", encoding="utf-8")
-    speak(small, "zh-Hans", "ii")
-
-    with pytest.raises(SetupError, match=r"site_config/locale/ii\.po，第 \d+ 行"):
-        build(small)

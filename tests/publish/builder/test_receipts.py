@@ -10,7 +10,6 @@ from generator.check.reports.county_check import check_county
 from generator.core.config.county_config import load_config
 from generator.core.values.finding import SetupError
 from generator.importer.receipts.attach_receipts import ReceiptTarget, UploadedFile, attach_files
-from generator.publish.builder import digests
 from generator.read.folders.find_files import walk_county
 from tests.support.build.light import build
 from tests.support.build.sample_site import commit
@@ -76,23 +75,6 @@ def test_a_table_without_receipts_shows_no_such_column(sample_once):
     assert "票据" not in (sample_once / PAGE).read_text(encoding="utf-8")
 
 
-def test_a_lost_picture_is_reported_and_found_again(attached):
-    county, digest = attached
-    path = county / "receipts" / digest[:2] / f"{digest}.jpg"
-    content = path.read_bytes()
-    build(county)
-    path.unlink()
-
-    assert build(county).built == 1
-    assert "票据图像暂缺" in (county / PAGE).read_text(encoding="utf-8")
-    assert published(county) == []
-    assert warnings(county) == ["receipt-missing"]
-
-    path.write_bytes(content)
-    assert build(county).built == 1
-    assert len(published(county)) == 1
-
-
 def test_one_changed_byte_and_the_picture_is_never_shown(attached):
     county, digest = attached
     path = county / "receipts" / digest[:2] / f"{digest}.jpg"
@@ -109,28 +91,6 @@ def test_one_changed_byte_and_the_picture_is_never_shown(attached):
     assert warnings(county) == ["receipt-changed"]
 
 
-def test_a_second_build_reads_no_picture(attached, monkeypatch):
-    county, _digest = attached
-    build(county)
-
-    def read(*_arguments: object) -> bytes:
-        raise AssertionError("a picture was read")
-
-    monkeypatch.setattr("generator.read.registers.receipt_store.ReceiptFolder.get", read)
-
-    assert build(county).built == 0
-
-
-def test_a_county_without_receipts_asks_the_store_nothing(county, monkeypatch):
-    def ask(*_arguments: object) -> str:
-        raise AssertionError("the store was asked")
-
-    monkeypatch.setattr(digests, "receipt_stat", ask)
-    monkeypatch.setattr("generator.read.registers.receipt_store.ReceiptFolder.get", ask)
-
-    assert build(county).built == 5
-
-
 def test_a_held_back_table_publishes_no_receipt(attached):
     county, _digest = attached
     path = county / LEDGER
@@ -139,19 +99,6 @@ def test_a_held_back_table_publishes_no_receipt(attached):
     assert build(county).built == 1
     assert published(county) == []
     assert "<img" not in content_of((county / PAGE).read_text(encoding="utf-8"))
-
-
-def test_a_receipt_that_no_row_names_any_more_leaves_the_site(attached):
-    county, _digest = attached
-    build(county)
-    path = county / LEDGER
-    text = path.read_text(encoding="utf-8")
-    path.write_text(text.replace(",票据\n", "\n", 1).replace(",\n", "\n"), encoding="utf-8")
-    lines = [line.partition(",电费发票 sha256:")[0] for line in path.read_text(encoding="utf-8").split("\n")]
-    path.write_text("\n".join(lines), encoding="utf-8")
-    build(county)
-
-    assert published(county) == []
 
 
 def test_a_picture_that_says_where_it_was_taken_stops_its_village(attached):

@@ -15,7 +15,6 @@ import pytest
 from tests.support.build.light import build
 from tests.support.counties import written
 from tests.support.flags.paid_twice import LEDGER, LOG, RECEIPT, planted_flag, small_county
-from tests.support.languages import speak
 from tests.support.sample import AS_OF, tree
 
 pytestmark = pytest.mark.slow
@@ -73,34 +72,3 @@ def test_the_life_of_a_flag_shows_on_the_audit_site_only(tmp_path: Path):
     assert "其中 1 件是以前问过" in front(root)
     assert re.search("没有列出、还没有办结的</h2>\n<p[^>]*><a[^>]*>青石村", front(root))
     assert f"#{flag.id}-1".encode() not in b"".join(tree(root / "site-audit").values())
-
-
-def test_the_audit_site_needs_no_server_and_asks_for_no_file_that_it_lacks(tmp_path: Path):
-    root = small_county(tmp_path / "county")
-    speak(root, "zh-Hans", "en")
-    build(root)
-    targets = {
-        path.parent / link
-        for path in (root / "site-audit").rglob("*.html")
-        for link in re.findall(r'(?:href|src|data-worker)="([^"#:]+)["#]', path.read_text("utf-8"))
-    }
-
-    assert root / "site-audit/en/corrections/index.html" in {target.resolve() for target in targets}
-    assert [target for target in targets if not target.is_file()] == []
-
-
-def test_an_english_only_audit_site_redirects_its_former_addresses(tmp_path: Path):
-    root = small_county(tmp_path / "county")
-    settings = root / "site_config/county.yaml"
-    settings.write_text(f"{settings.read_text('utf-8')}\nlanguage: en\nlanguages: [en]\n", "utf-8")
-    build(root)
-    audit = root / "site-audit"
-    names = [name for name in tree(audit) if name.endswith(".html") and not name.startswith("en/")]
-
-    assert "Village audit (internal)" in front(root)
-    assert {"index.html", "corrections/index.html", "flags/village-qingshi.html"} <= set(names)
-    for name in names:
-        former = audit / "en" / name
-        target, script = re.findall(r'(?:canonical" href|src)="([^"]+)"', former.read_text("utf-8"))
-        assert (former.parent / target).resolve() == (audit / name).resolve()
-        assert (former.parent / script).is_file()

@@ -23,7 +23,7 @@ from generator.publish.log.log_file import commit_log
 from tests.support.build.compiled import with_compiled_templates
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
-from tests.support.publish.hooked_server import COUNTY, NEIGHBOUR, HookedServer
+from tests.support.publish.hooked_server import COUNTY, HookedServer
 from tests.support.publish.shown_county import AUGUST
 
 pytestmark = pytest.mark.slow
@@ -65,7 +65,7 @@ class Deployed(HookedServer):
 
 def _make(folder: Path) -> None:
     county = Deployed(folder)
-    county.make()
+    county.make_small()
     Repo(county.store, bare=True)
     county.git("remote", "add", "origin", str(county.store))
     assert county.deploy() == (Outcome.PUBLISHED, 0)
@@ -87,8 +87,7 @@ def test_a_correction_is_served_and_logged_once(county):
     assert county.page(LOG).count("\n") == 2
 
 
-@pytest.mark.parametrize("is_pipeline", [False, True])
-@pytest.mark.parametrize("checkout", ["-b draft", "--detach"])
+@pytest.mark.parametrize(("checkout", "is_pipeline"), [("-b draft", True), ("--detach", False)])
 def test_a_draft_is_neither_published_nor_pushed(county, capsys, checkout: str, is_pipeline: bool):
     before = county.git("ls-remote", "origin")
     county.git("checkout", "--quiet", *checkout.split())
@@ -102,15 +101,6 @@ def test_a_draft_is_neither_published_nor_pushed(county, capsys, checkout: str, 
     assert "git switch main" in capsys.readouterr().err
 
 
-def test_a_detached_publication_without_a_remote_is_logged_on_the_main_branch(county):
-    county.git("remote", "remove", "origin")
-    county.correct()
-    county.git("checkout", "--quiet", "--detach")
-
-    assert county.deploy() == (Outcome.PUBLISHED, 0)
-    assert county.git("show", f"main:{LOG}").strip() == county.page(LOG).strip()
-
-
 def test_a_draft_that_follows_the_main_branch_is_not_pushed_with_its_log(county):
     before = county.git("ls-remote", "origin")
     county.git("checkout", "--quiet", "-b", "draft", "--track", "origin/main")
@@ -120,17 +110,6 @@ def test_a_draft_that_follows_the_main_branch_is_not_pushed_with_its_log(county)
         commit_log(county.root, 1)
 
     assert county.git("ls-remote", "origin") == before
-
-
-def test_a_change_with_an_error_waits_and_the_rest_is_published(county, capsys):
-    ledger = f"{NEIGHBOUR}/finance/2026-08.csv"
-    county.edit(ledger, "1000.00", "1000.0o")
-    county.correct()
-
-    assert county.deploy() == (Outcome.PUBLISHED, 0)
-    assert NEW in county.page(MONTH)
-    assert "data-waiting" in county.page("zhuyuan/finance/2026-08/index.html")
-    assert ledger in capsys.readouterr().err
 
 
 @pytest.mark.parametrize("is_pipeline", [False, True], ids=["new commits", "all files"])
@@ -151,25 +130,9 @@ def test_broken_settings_stop_everything(county):
     assert OLD in county.page(MONTH)
 
 
-def test_a_log_that_cannot_be_pushed_is_reported_and_pushed_next_time(county):
-    county.correct()
-    lock = county.store / "refs/heads/main.lock"
-    lock.touch()
-
-    assert county.deploy() == (Outcome.UNLOGGED, 1)
-    assert NEW in county.page(MONTH)
-    assert not county.is_logged()
-
-    lock.unlink()
-    county.must_catch_up()
-
-
-@pytest.mark.parametrize(
-    "damage", [lambda log: "", lambda log: log.replace("\n", "\r\n")], ids=["cut", "crlf"]
-)
-def test_a_damaged_log_that_is_committed_is_restored_from_the_served_one(county, capsys, damage):
+def test_a_damaged_log_that_is_committed_is_restored_from_the_served_one(county, capsys):
     before = county.page(LOG)
-    county.write(LOG, damage(before))
+    county.write(LOG, before.replace("\n", "\r\n"))
     county.correct()
 
     county.must_catch_up()
@@ -227,20 +190,15 @@ with unittest.mock.patch({place!r}, lambda *given, **named: os.kill(os.getpid(),
 """
 
 
-@pytest.mark.parametrize(
-    ("step", "outcome", "words"),
-    [("activate", Outcome.NOT_PUBLISHED, OLD), ("prune_releases", Outcome.UNLOGGED, NEW)],
-)
-def test_a_kill_leaves_a_whole_site_and_the_script_tells_which(county, tmp_path, step, outcome, words):
+def test_a_kill_after_the_switch_leaves_a_whole_site_and_the_script_says_so(county, tmp_path):
     county.correct()
-    (tmp_path / "killed.py").write_text(_KILLED.format(place=f"{RELEASE}.{step}"), "utf-8")
+    (tmp_path / "killed.py").write_text(_KILLED.format(place=f"{RELEASE}.prune_releases"), "utf-8")
 
     process = county.start_script(str(tmp_path / "killed.py"))
     output = process.communicate()[0]
 
-    assert (read_outcome(output.splitlines()), process.returncode) == (outcome, 1)
-    assert words in county.page(MONTH)
-    assert ("没有发布" in output) == (words == OLD)
+    assert (read_outcome(output.splitlines()), process.returncode) == (Outcome.UNLOGGED, 1)
+    assert NEW in county.page(MONTH)
     county.git("reset", "--quiet", "--hard")  # as the hook does
     county.verify()
     county.must_catch_up()

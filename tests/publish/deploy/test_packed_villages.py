@@ -1,43 +1,60 @@
-"""A village that a pipeline's bucket has already stays packed, unless something must reach its pages."""
+"""A pipeline that publishes to a bucket: which villages stay packed, and what a failed upload leaves."""
 
 from __future__ import annotations
 
 import json
-import os
+from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
+from generator.core.config.county_config import load_config
+from generator.core.values.manifest import read_manifest
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import read_log
+from generator.publish.deploy.deploy_job import PROBLEMS_NOTE
+from generator.publish.deploy.deploy_mirrors import villages_in_bucket
+from generator.publish.mirrors.bucket_client import Bucket
 from tests.support.once import as_first_made
-from tests.support.publish.buckets import Store, release_files
+from tests.support.publish.buckets import Store, new_store, use_made_up_keys
 from tests.support.publish.cached_runs import OTHER, SITES, Pipeline, begin_pipeline, work_done
+from tests.support.publish.fronts import start_website
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR
 from tests.support.publish.shown_county import VILLAGE
 
 PAGE = "qingshi/finance/2026-08/index.html"
-ARCHIVE = "build/state/sealed.zip"
 MANIFEST = "site/qingshi/manifest.json"
 SHOWN = "site/qingshi/shown.json"
 DAMAGED = b"damaged"
 
 
-@pytest.fixture
-def pipeline(
-    tmp_path_factory: pytest.TempPathFactory, store: Store, site_url: str, monkeypatch: pytest.MonkeyPatch
-) -> Pipeline:
-    """Return a pipeline that has uploaded its site to ``store``."""
+LIST_PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
+
+
+@pytest.fixture(scope="module")
+def store(system_tools: None, service: str) -> Iterator[Store]:
+    with pytest.MonkeyPatch.context() as monkeypatch:
+        use_made_up_keys(monkeypatch)
+        store = new_store(service)
+        store.make_public()
+        monkeypatch.setenv("CUNWU_BUCKET", f"s3://{store.name}")
+        monkeypatch.setenv("CUNWU_ENDPOINT", service)
+        monkeypatch.setenv("CUNWU_PAUSES", "0")
+        yield store
+
+
+@pytest.fixture(scope="module")
+def pipeline(tmp_path_factory: pytest.TempPathFactory, store: Store) -> Iterator[Pipeline]:
+    """Yield a pipeline that has uploaded its site. That takes seconds, so each test continues the last."""
+    website = start_website(store.service)
     pipeline = Pipeline(as_first_made(tmp_path_factory, begin_pipeline))
-    monkeypatch.setenv("CUNWU_BUCKET", f"s3://{store.name}")
-    monkeypatch.setenv("CUNWU_ENDPOINT", store.service)
-    monkeypatch.setenv("CUNWU_PAUSES", "0")
-    pipeline.append(COUNTY, f"site_url: {site_url}\n")
+    pipeline.append(COUNTY, f"site_url: {website.address}/{store.name}/\n")
     set_office_phone(pipeline, "000-87650001")
     pipeline.send()
     pipeline.deploy()
-    return pipeline
+    yield pipeline
+    website.end()
 
 
 def set_office_phone(pipeline: Pipeline, phone: str) -> None:
@@ -48,7 +65,7 @@ def set_office_phone(pipeline: Pipeline, phone: str) -> None:
 
 
 def push_to_other_village(pipeline: Pipeline) -> None:
-    pipeline.edit(OTHER, "修剪东林", "修剪茶园")
+    pipeline.edit(OTHER, "修剪", "修剪竹")
     pipeline.send()
 
 
@@ -60,78 +77,42 @@ def damage_pack(pipeline: Pipeline) -> Path:
     return pack
 
 
-def unchanged_village(store: Store) -> dict[str, bytes]:
-    return {key: content for key, content in store.site().items() if key.startswith("qingshi/")}
-
-
 def test_an_unchanged_village_is_not_unpacked_and_its_files_stay_in_the_bucket(pipeline, store):
-    before = unchanged_village(store)
+    before = store.paths()
     push_to_other_village(pipeline)
     pack = damage_pack(pipeline)
 
     assert "cunwu-status: published" in pipeline.deploy()
 
     assert pack.read_bytes() == DAMAGED
-    assert store.has_text("修剪茶园")
-    assert PAGE in before
-    assert unchanged_village(store) == before
-
-
-def test_a_village_that_stayed_packed_stays_packed_in_the_next_run_too(pipeline):
-    push_to_other_village(pipeline)
-    pipeline.deploy()
-    pipeline.edit(OTHER, "修剪茶园", "修剪果园")
-    pipeline.send()
-    pack = damage_pack(pipeline)
-
-    assert "cunwu-status: published" in pipeline.deploy()
-
-    assert pack.read_bytes() == DAMAGED
-
-
-def test_the_log_names_no_change_of_a_packed_village(pipeline):
-    push_to_other_village(pipeline)
-
-    pipeline.deploy()
-
-    entries, _faults = read_log((pipeline.work / LOG).read_bytes())
-    assert VILLAGE in entries[0].shown
-    assert VILLAGE not in entries[-1].shown
-
-
-def test_a_release_without_the_pages_of_a_packed_village_is_deleted(pipeline):
-    push_to_other_village(pipeline)
-
-    pipeline.deploy()
-
-    assert not os.path.lexists(pipeline.www / "current")
+    assert "修剪竹" in store.text(PAGE.replace("qingshi", "zhuyuan"))
+    assert set(before) <= set(store.paths())
+    assert VILLAGE not in read_log((pipeline.work / LOG).read_bytes())[0][-1].shown
+    # The release lacks the village's pages, so no later run may find it.
     assert not list(pipeline.www.rglob("manifest.json"))
 
 
-@pytest.mark.parametrize("altered", [ARCHIVE, SHOWN])
-def test_a_village_whose_cache_does_not_match_the_seal_is_built_again(pipeline, store, altered: str):
-    before = unchanged_village(store)
-    push_to_other_village(pipeline)
+def test_the_nightly_run_replaces_a_damaged_pack_and_a_lost_page(pipeline, store):
+    store.client.delete_object(Bucket=store.name, Key=PAGE)
+    pipeline.check_out()
     pack = damage_pack(pipeline)
-    file = pipeline.work / altered
-    # The JSON files stay valid, so only their hashes show the change.
-    file.write_bytes(file.read_bytes().replace(b"2026", b"2025", 1))
 
-    assert "cunwu-status: published" in pipeline.deploy()
+    pipeline.deploy(GITHUB_EVENT_NAME="schedule")
 
     assert pack.read_bytes() != DAMAGED
-    assert unchanged_village(store) == before
+    assert PAGE in store.paths()
 
 
-def test_an_unchanged_village_s_list_leaves_the_bucket_when_it_expires(pipeline, store):
-    assert store.has_text(LISTED[0])
-    pipeline.now += timedelta(days=11)
+def test_a_village_whose_cache_does_not_match_the_seal_is_built_again(pipeline):
     push_to_other_village(pipeline)
+    pack = damage_pack(pipeline)
+    file = pipeline.work / SHOWN
+    # The file stays valid, so only its hash shows the change.
+    file.write_bytes(file.read_bytes().replace(b"2026", b"2025", 1))
 
     pipeline.deploy()
 
-    assert not store.has_text(LISTED[0])
-    assert PAGE in unchanged_village(store)
+    assert pack.read_bytes() != DAMAGED
 
 
 def test_an_unchanged_village_is_scanned_when_the_rules_become_stricter(pipeline):
@@ -144,31 +125,41 @@ def test_an_unchanged_village_is_scanned_when_the_rules_become_stricter(pipeline
     assert scanned == SITES
 
 
-def test_the_nightly_run_uploads_a_page_that_an_unchanged_village_has_lost(pipeline, store):
-    before = unchanged_village(store)
-    store.client.delete_object(Bucket=store.name, Key=PAGE)
-    pipeline.check_out()
+def test_no_village_stays_packed_for_a_bucket_that_was_emptied(pipeline, store):
+    config = load_config(pipeline.work)
+    release = read_manifest(store.text("manifest.json").encode())
+    filled, empty = (Bucket(f"s3://{store.name}/{folder}", store.service) for folder in ("", "empty"))
 
-    pipeline.deploy(GITHUB_EVENT_NAME="schedule")
-
-    assert unchanged_village(store) == before
-
-
-def test_the_nightly_run_replaces_a_damaged_pack(pipeline):
-    pipeline.check_out()
-    pack = damage_pack(pipeline)
-
-    pipeline.deploy(GITHUB_EVENT_NAME="schedule")
-
-    assert pack.read_bytes() != DAMAGED
+    assert villages_in_bucket(filled, config, release) == set(release.parts.values())
+    assert villages_in_bucket(empty, config, release) == set()
 
 
-def test_a_push_fills_a_bucket_that_was_emptied(pipeline, store):
-    for key in store.objects():
-        store.client.delete_object(Bucket=store.name, Key=key)
+def test_wrong_keys_log_nothing(pipeline, failing):
+    log = (pipeline.root / LOG).read_bytes()
     push_to_other_village(pipeline)
 
-    pipeline.deploy()
+    output = pipeline.deploy(1, CUNWU_ENDPOINT=failing(lambda method, path, count: 403).address)
 
-    assert PAGE in unchanged_village(store)
-    assert store.site() == release_files(pipeline.www)
+    assert "cunwu-status: not-published" in output
+    assert (pipeline.root / LOG).read_bytes() == log
+
+
+def test_an_expired_list_leaves_the_bucket_after_a_failed_upload_and_a_refused_commit(
+    pipeline, store, failing
+):
+    pipeline.now += timedelta(days=11)
+    push_to_other_village(pipeline)
+    read_only = failing(lambda method, path, count: 403 if method == "PUT" else 0)
+    assert "cunwu-status: unverified" in pipeline.deploy(CUNWU_ENDPOINT=read_only.address)
+    assert (pipeline.work / PROBLEMS_NOTE).is_file()
+    assert VILLAGE in read_log((pipeline.work / LOG).read_bytes())[0][-1].shown
+    assert LISTED[0] in store.text(LIST_PAGE)
+    pipeline.append(COUNTY, "title: [\n")
+    pipeline.send()
+
+    output = pipeline.deploy()
+
+    assert "cunwu-status: not-published" in output
+    assert LISTED[0] not in store.text(LIST_PAGE)
+    pipeline.edit(COUNTY, "title: [\n", "")
+    pipeline.send()

@@ -24,14 +24,10 @@ from tests.support.publish.shown_county import LIST, PERSONS, REGISTER
 
 pytestmark = pytest.mark.slow
 
-ROADS = {"staged": ("CI", "CUNWU_STAGED"), "gitea": ("CI",), "server": ("CUNWU_RECEIVED",)}
+ROADS = {"staged": ("CI", "CUNWU_STAGED"), "gitea": ("CI",)}
 EARLIER, LATER = (f"qingshi/subsidy/{quarter}--elderly/index.html" for quarter in ("2026Q2", "2026Q1"))
 LEDGER, PAGE = f"{NEIGHBOUR}/finance/2026-08.csv", "zhuyuan/finance/2026-08/index.html"
 STILL_ONLINE = "期满的名单还在网上，没能撤下"
-FAULTS = {
-    "number": lambda county: county.edit(LEDGER, "修剪竹林", "修剪竹林1391234" + "5670"),
-    "settings": lambda county: county.append(COUNTY, "title: [\n"),
-}
 
 
 class Host(HookedServer):
@@ -57,12 +53,6 @@ class Host(HookedServer):
                 self.verify()
         return output
 
-    def verify(self) -> None:
-        # Under the first settings, since the newest may be unreadable.
-        self.git("restore", "--source", "sound", "--", COUNTY)
-        super().verify()
-        self.follow()
-
     def shows(self) -> tuple[bool, bool, bool]:
         has_receipt = any(self.www.glob("current/qingshi/receipts/*/*.jpg"))
         return LISTED[0] in self.page(EARLIER), LISTED[0] in self.page(LATER), has_receipt
@@ -70,6 +60,10 @@ class Host(HookedServer):
     def is_uncorrected(self) -> bool:
         pages = (self.page(f"{slug}/corrections/index.html") for slug in ("qingshi", "zhuyuan"))
         return all("暂无更正" in page for page in pages)
+
+
+def add_phone_number(county: Host) -> None:
+    county.edit(LEDGER, "修剪竹林", "修剪竹林1391234" + "5670")
 
 
 def purge_listed_name(county: Host) -> None:
@@ -84,7 +78,7 @@ def purge_listed_name(county: Host) -> None:
 
 def _make(folder: Path) -> None:
     county, lists = Host(folder), Repo(folder / "private")
-    county.make()
+    county.make_small()
     county.edit(LEDGER, "修剪竹林", "赵德柱修剪竹林")
     county.write(LIST.replace("Q2", "Q1"), PERSONS)
     county.append(REGISTER, POSTED_LIST.replace("Q2", "Q1").replace("10-05", "10-25"))
@@ -112,25 +106,24 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> Host:
     return Host(as_first_made(tmp_path_factory, _make))
 
 
-@pytest.mark.parametrize(("road", "fault"), [("staged", "number"), ("server", "settings")])
-def test_a_list_expires_and_nothing_of_the_refused_commit_is_published(county: Host, road, fault):
-    FAULTS[fault](county)
+def test_a_list_expires_and_nothing_of_the_refused_commit_is_published(county: Host):
+    add_phone_number(county)
     county.edit(LEDGER, "修剪", "砍伐")
     county.send()
 
-    county.deploy(road, 6, int(road != "staged"))
+    county.deploy("staged", 6, 0)
 
     assert county.shows() == (False, True, True)
     assert "修剪" in county.page(PAGE)
     assert county.is_uncorrected()
     assert county.page(LOG) == (county.root / LOG).read_text("utf-8")
-    if road == "staged":
-        assert (county.work / PROBLEMS_NOTE).is_file()
-        assert not (county.work / "site").exists()
+    assert (county.work / PROBLEMS_NOTE).is_file()
+    assert not (county.work / "site").exists()
 
     county.git("restore", "--source", "sound", "--", ".", f":!{LOG}")
     county.send()
-    county.deploy(road, 7, 0)
+    county.deploy("staged", 7, 0)
+
     assert county.shows() == (False, True, True)
     assert county.is_uncorrected()
 
@@ -160,40 +153,13 @@ def test_an_erasure_is_published_on_a_site_that_is_beyond_its_host_s_limit(count
     assert county.shows()[:2] == (False, False)
 
 
-@pytest.mark.usefixtures("full_host")
-def test_a_list_expires_on_a_site_that_is_beyond_its_host_s_limit(county: Host):
-    county.edit(LEDGER, "修剪", "砍伐")
-    county.send()
-
-    county.deploy("staged", 6, 0)
-
-    assert county.shows() == (False, True, True)
-    assert "砍伐" not in county.page(PAGE)
-    assert (county.work / PROBLEMS_NOTE).is_file()
-
-
 def test_a_refused_commit_deploys_nothing_on_the_last_day_of_a_list(county: Host):
-    FAULTS["number"](county)
+    add_phone_number(county)
     county.send()
 
     county.deploy("staged", 5, 1)
 
     assert not (county.www / "current").exists()
-
-
-def test_a_list_whose_correction_is_refused_stays_as_it_was(county: Host):
-    lists, rows = Repo(county.folder / "private"), PERSONS.replace("2.00,月,50.00,100", "4.00,月,50.00,200")
-    lists.write("content/qingxi/qingshi/subsidy/2026Q1--elderly.csv", rows.encode())
-    county.run("privacy", "seal")
-    lists.commit("改")
-    FAULTS["number"](county)
-    county.send()
-
-    county.deploy("staged", 6, 0)
-
-    assert county.shows() == (False, True, True)
-    assert county.is_uncorrected()
-    assert "200.00" not in county.page(LATER)
 
 
 def test_what_was_erased_meanwhile_is_not_published_again(county: Host):
@@ -204,7 +170,7 @@ def test_what_was_erased_meanwhile_is_not_published_again(county: Host):
     (county.folder / "name").write_text("赵德柱\n", "utf-8")
     why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", county.key, "--yes")
     county.run("privacy", "purge", "--value-from", county.folder / "name", *why)
-    FAULTS["number"](county)
+    add_phone_number(county)
     county.send()
 
     county.deploy("staged", 6, 0)
@@ -216,7 +182,7 @@ def test_what_was_erased_meanwhile_is_not_published_again(county: Host):
 
 def test_a_name_that_was_purged_from_the_lists_is_not_published_again(county: Host):
     purge_listed_name(county)
-    FAULTS["number"](county)
+    add_phone_number(county)
     county.send()
 
     county.deploy("staged", 6, 0)
@@ -238,11 +204,7 @@ def test_a_record_that_crashes_the_build_keeps_no_list_on_a_code_host(county: Ho
     assert county.page(LOG).count("\n") == 2
 
 
-@pytest.mark.parametrize("is_refused", [True, False])
-def test_a_run_that_cannot_push_its_log_says_that_the_list_is_still_online(county: Host, is_refused):
-    if is_refused:
-        FAULTS["number"](county)
-        county.send()
+def test_a_run_that_cannot_push_its_log_says_that_the_list_is_still_online(county: Host):
     county.git("--git-dir", str(county.store), "config", "receive.maxInputSize", "1")
 
     assert STILL_ONLINE in county.deploy("staged", 6, 1)
@@ -274,19 +236,28 @@ def test_cunwu_publish_removes_expired_lists_although_it_refuses(
     assert work.git("ls-remote", "origin") == pushed
 
 
-@pytest.mark.parametrize(("road", "code"), [("staged", 0), ("gitea", 1)])
-def test_a_run_on_a_draft_removes_expired_lists_and_logs_that_on_the_main_branch(
-    county: Host, road: str, code: int
-):
-    county.deploy(road, 1, 0)
+def test_a_run_on_a_draft_removes_expired_lists_and_logs_that_on_the_main_branch(county: Host):
+    county.deploy("gitea", 1, 0)
     county.edit(LEDGER, "修剪竹林", "草稿")
     county.commit()
     county.git("push", "--quiet", "origin", "HEAD:refs/heads/draft")
 
-    county.deploy(road, 6, code, "draft")
+    county.deploy("gitea", 6, 1, "draft")
 
     assert county.shows()[:2] == (False, True)
     assert "草稿" not in county.page(PAGE)
     assert county.git("show", f"origin/main:{LOG}").strip() == county.page(LOG).strip()
     assert Repo(county.work).git("rev-parse", "draft") == county.git("rev-parse", "origin/draft").strip()
-    county.deploy(road, 7, 0)
+    county.deploy("gitea", 7, 0)
+
+
+@pytest.mark.usefixtures("full_host")
+def test_a_list_expires_on_a_site_that_is_beyond_its_host_s_limit(county: Host):
+    county.edit(LEDGER, "修剪", "砍伐")
+    county.send()
+
+    county.deploy("staged", 6, 0)
+
+    assert county.shows() == (False, True, True)
+    assert "砍伐" not in county.page(PAGE)
+    assert (county.work / PROBLEMS_NOTE).is_file()

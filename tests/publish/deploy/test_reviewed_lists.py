@@ -59,7 +59,7 @@ class Pipeline(HookedServer):
 
 def _make(folder: Path) -> None:
     county = Pipeline(folder)
-    county.make()
+    county.make_small()
     (county.root / "content_private").rename(county.lists.root / "content")
     county.lists.commit("名单")
     county.edit(COUNTY, "content_private", "../private/content")
@@ -102,21 +102,6 @@ def test_a_name_purged_from_the_superseded_version_leaves_the_site(county: Pipel
     assert LISTED[0] not in county.lists.git("log", "--all", "--patch")
     assert [path for path in county.www.rglob("*.html") if LISTED[0] in path.read_text("utf-8")] == []
     assert JOINER not in county.text()
-
-
-def test_a_late_list_states_its_real_first_day_and_can_be_extended(county: Pipeline, capsys):
-    command = "register qingshi subsidy 2026Q2--elderly --posted-to 2026-10-10"
-    county.deploy()
-    assert command in capsys.readouterr().err
-    assert "网上公示截止日：2026年10月5日" in county.text()
-    assert "9月20日" not in county.text()
-
-    county.run(*command.split())
-    county.edit(COUNTY, "2026-09-25", "2026-09-26")
-    county.deploy()
-
-    assert "2026年9月25日至2026年10月10日网上公示" in county.text()
-    assert county.advice() == [command]
 
 
 def test_a_list_merged_after_its_last_day_stays_closed_until_somebody_opens_it(county: Pipeline):

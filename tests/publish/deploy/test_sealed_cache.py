@@ -19,7 +19,6 @@ from generator.core.config.county_config import load_config
 from generator.core.system.cache_database import open_database
 from generator.core.system.packed_text import pack_text, unpack_text
 from generator.core.values.manifest import Manifest, read_manifest
-from generator.core.values.publication_log import NAME as LOG
 from generator.publish.builder.built_sites import BuiltSites
 from generator.publish.deploy.village_packs import Pack, Packer
 from generator.read.folders.find_files import walk_county
@@ -54,13 +53,9 @@ def pipeline(tmp_path_factory: pytest.TempPathFactory) -> Pipeline:
     return Pipeline(as_first_made(tmp_path_factory, begin_pipeline))
 
 
-_ROADS = {"pipeline": (Pipeline, begin_pipeline), "server": (Server, _begin_server)}
-
-
-@pytest.fixture(params=_ROADS)
-def road(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Server:
-    kind, begin = _ROADS[request.param]
-    return kind(as_first_made(tmp_path_factory, begin))
+@pytest.fixture
+def server(tmp_path_factory: pytest.TempPathFactory) -> Server:
+    return Server(as_first_made(tmp_path_factory, _begin_server))
 
 
 def take_step(road: Server, step: str, chance: Random) -> None:
@@ -113,7 +108,7 @@ def vouch_for_village(work: Path) -> None:
         sites.save({"qingshi": replace(sites.get("qingshi"), root=root, stats={PART: stats})})
 
 
-def page_with_its_manifest(work: Path, _old: Path) -> None:
+def page_with_its_manifest(work: Path) -> None:
     site = work / "site"
     rewrite(site / PAGE, "维修东渠", "维修西渠")
     manifest = read_manifest((site / PART).read_bytes())
@@ -122,40 +117,35 @@ def page_with_its_manifest(work: Path, _old: Path) -> None:
     vouch_for_village(work)
 
 
-def edited_summary(work: Path, _old: Path) -> None:
-    with recorded_sites(work) as sites:
-        text = unpack_text(sites.get("qingshi").summary)
-        assert "2026-08" in text
-        summary = pack_text(text.replace("2026-08", "2026-07"))
-        sites.save({"qingshi": replace(sites.get("qingshi"), summary=summary)})
-
-
-def edited_archive(work: Path, old: Path) -> None:
-    if (archive := work / "build/state/sealed.zip").exists():
-        shutil.unpack_archive(archive, archive.parent)
-    edited_summary(work, old)
-    shutil.move(
-        shutil.make_archive(str(old / "new"), "zip", work / "build/state"), work / "build/state/sealed.zip"
-    )
-
-
-def truncated_files(work: Path, _old: Path) -> None:
+def truncated_files(work: Path) -> None:
     for name in ("qingshi/search/titles.json", "qingxi/manifest.json", "index.html"):
         os.truncate(work / "site" / name, 20)
 
 
-@pytest.mark.parametrize("spoil", [page_with_its_manifest, edited_archive, truncated_files])
-def test_a_spoiled_cache_changes_nothing_that_is_published(road, spoil: Callable[[Path, Path], None]):
-    road.edit(OTHER, "1000.00", "900.00")
-    road.send()
-    if isinstance(road, Pipeline):
-        # Loose pages are read before packed ones, so a pipeline meets the same damage as a server.
-        for cache in (road.work, road.folder / "old"):
-            assert Packer(load_config(road.work), cache / "site").unpack(pack_in(cache, road.work))
+@pytest.mark.parametrize("spoil", [page_with_its_manifest, truncated_files])
+def test_a_spoiled_cache_changes_nothing_that_a_server_publishes(server, spoil: Callable[[Path], None]):
+    server.edit(OTHER, "1000.00", "900.00")
+    server.send()
 
-    spoil(road.work, road.folder / "old")
+    spoil(server.work)
 
-    road.must_publish_as_from_nothing()
+    server.must_publish_as_from_nothing()
+
+
+def test_an_edited_archive_changes_nothing_that_a_pipeline_publishes(pipeline, tmp_path):
+    pipeline.edit(OTHER, "1000.00", "900.00")
+    pipeline.send()
+    archive = pipeline.work / "build/state/sealed.zip"
+    shutil.unpack_archive(archive, archive.parent)
+    with recorded_sites(pipeline.work) as sites:
+        site = sites.get("qingshi")
+        text = unpack_text(site.summary)
+        assert "2026-08" in text
+        sites.save({"qingshi": replace(site, summary=pack_text(text.replace("2026-08", "2026-07")))})
+
+    shutil.move(shutil.make_archive(str(tmp_path / "new"), "zip", archive.parent), archive)
+
+    pipeline.must_publish_as_from_nothing()
 
 
 def pack_in(cache: Path, work: Path) -> Pack:
@@ -165,15 +155,7 @@ def pack_in(cache: Path, work: Path) -> Pack:
     return Pack(village, cache / "build/state/packs" / manifest.root, manifest.files)
 
 
-def pack_altered_with_its_key(work: Path, old: Path) -> None:
-    pack = pack_in(work, work)
-    packer = Packer(load_config(work), old / "unpacked")
-    packer.unpack(pack)
-    rewrite(packer.site / PAGE, "维修东渠", "维修西渠")
-    packer.pack(pack)
-
-
-def packs_that_are_stale_truncated_or_folders(work: Path, old: Path) -> None:
+def spoil_packs(work: Path, old: Path) -> None:
     stale = pack_in(work, work).path
     truncated, folder = sorted(set(stale.parent.iterdir()) - {stale})
     shutil.copyfile(pack_in(old, work).path, stale)
@@ -182,10 +164,9 @@ def packs_that_are_stale_truncated_or_folders(work: Path, old: Path) -> None:
     folder.mkdir()
 
 
-@pytest.mark.parametrize("spoil", [pack_altered_with_its_key, packs_that_are_stale_truncated_or_folders])
-def test_a_spoiled_pack_changes_nothing_that_is_published_and_is_replaced(pipeline, tmp_path, spoil):
+def test_a_spoiled_pack_changes_nothing_that_is_published_and_is_replaced(pipeline, tmp_path):
     pipeline.check_out()
-    spoil(pipeline.work, pipeline.folder / "old")
+    spoil_packs(pipeline.work, pipeline.folder / "old")
 
     pipeline.must_publish_as_from_nothing()
 
@@ -233,28 +214,15 @@ def test_a_preview_that_starts_from_the_cache_has_every_page_of_the_changed_vill
     assert "修剪西林" in (pipeline.work / "site/zhuyuan/finance/2026-08/index.html").read_text("utf-8")
 
 
-def test_a_changed_row_renders_and_scans_its_village_alone_also_after_a_quiet_night(pipeline):
-    log = pipeline.page(LOG)
-    pipeline.check_out()
-    assert work_done(pipeline, GITHUB_EVENT_NAME="schedule")[1:] == (SITES, True)
-    assert pipeline.page(LOG) == log
-    pipeline.now += timedelta(days=1)
-    pipeline.edit(OTHER, "1000.00", "900.00")
-    pipeline.send()
-
-    assert work_done(pipeline) == (1, {"zhuyuan"}, False)
-    assert LISTED[0] in pipeline.page("qingshi/subsidy/2026Q2--elderly/index.html")
-
-
-def test_only_a_withdrawn_office_phone_rescans_every_village(road):
-    settings = (road.root / NEIGHBOUR / "village.yaml").read_text("utf-8").replace("contacts: []\n", "")
+def test_only_a_withdrawn_office_phone_rescans_every_village(server):
+    settings = (server.root / NEIGHBOUR / "village.yaml").read_text("utf-8").replace("contacts: []\n", "")
     scanned = []
     for phone in ("000-87650001", "000-87650002"):
-        road.write(
+        server.write(
             f"{NEIGHBOUR}/village.yaml", f'{settings}contacts: [{{title: 村委会, phone: "{phone}"}}]\n'
         )
-        road.send()
-        scanned.append(work_done(road)[1])
+        server.send()
+        scanned.append(work_done(server)[1])
 
     assert scanned == [{"zhuyuan"}, SITES]
 

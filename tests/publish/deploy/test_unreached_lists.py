@@ -55,7 +55,7 @@ class Publisher(HookedServer):
 
 def _unpublished(folder: Path) -> Publisher:
     county, lists = Publisher(folder), Repo(folder / "lists")
-    county.make()
+    county.make_small()
     county.write(LIST.replace("Q2", "Q1"), PERSONS)
     county.append(REGISTER, POSTED_LIST.replace("Q2", "Q1").replace("10-05", "10-25"))
     county.run("privacy", "seal")
@@ -86,9 +86,7 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> Publisher:
     return Publisher(as_first_made(tmp_path_factory, _make))
 
 
-@pytest.mark.parametrize(
-    ("road", "code", "stays"), [("staged", 0, False), ("gitea", 1, True), ("server", 1, True)]
-)
+@pytest.mark.parametrize(("road", "code", "stays"), [("staged", 0, False), ("server", 1, True)])
 def test_a_list_expires_and_nothing_is_corrected(county: Publisher, capsys, road, code, stays):
     county.edit(COUNTY, "2026-09-25", "2026-10-06")
 

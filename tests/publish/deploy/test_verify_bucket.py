@@ -52,7 +52,10 @@ def test_a_bucket_without_index_pages_fails_at_a_village_s_address(tmp_path: Pat
         verify_bucket(job, bucket, [], Console(print, print))
 
 
-def test_a_bucket_with_index_pages_passes(tmp_path: Path, site_url: str, bucket):
+def test_a_bucket_with_index_pages_passes(tmp_path: Path, store: Store, bucket, failing):
+    store.make_public()
+    website = failing(lambda method, path, count: 0, index_page="index.html")
+    site_url = f"{website.address}/{store.name}/"
     written(tmp_path, "mkdocs.yml", f"site_url: {site_url}\n")
     messages: list[str] = []
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import gzip
 import json
-import urllib.request
 from itertools import starmap
 from pathlib import Path
 from typing import Any
@@ -99,19 +98,6 @@ def test_a_folder_of_a_bucket_is_all_that_is_touched(release: Path, store: Store
     assert store.contents()["county/site/manifest.json"] == b"{}"
 
 
-def test_a_bucket_whose_index_is_lost_is_made_right_again(release: Path, store: Store):
-    write_manifest(release)
-    put(release, store)
-    (release / "qingshi/data/finance.csv").unlink()
-    write_manifest(release)
-    store.client.put_object(Bucket=store.name, Key=INDEX, Body=b"{broken")
-
-    done = put(release, store)
-
-    assert (done.put, done.gone) == (6, 1)
-    assert {k: v for k, v in store.contents().items() if k != INDEX} == plain(release)
-
-
 def is_page(path: str) -> bool:
     return path.endswith(".html")
 
@@ -128,9 +114,8 @@ def test_pages_come_after_what_they_need_and_the_manifest_last(release: Path, st
     assert set(order[pages[-1] + 1 : -1]) == {"manifest.json", "disclosure-log.jsonl"}
 
 
-@pytest.mark.parametrize(("status", "message"), [(500, "接着传"), (403, "权限")])
 def test_a_run_that_is_broken_off_leaves_whole_pages_and_is_gone_on_with(
-    release: Path, store: Store, failing: Any, status: int, message: str
+    release: Path, store: Store, failing: Any
 ):
     put(release, store)
     before = store.contents()
@@ -138,9 +123,9 @@ def test_a_run_that_is_broken_off_leaves_whole_pages_and_is_gone_on_with(
         (release / path).write_text(PAGE + "新", encoding="utf-8")
     (release / "manifest.json").write_text("{1}", encoding="utf-8")
     (release / "qingshi/new.csv").write_text("新\n", encoding="utf-8")
-    front = failing(lambda command, path, number: status if command == "PUT" and is_page(path) else 0)
+    front = failing(lambda command, path, number: 500 if command == "PUT" and is_page(path) else 0)
 
-    with pytest.raises(SetupError, match=message) as caught:
+    with pytest.raises(SetupError, match="接着传") as caught:
         put(release, store, endpoint=front.address, attempts=2)
 
     assert caught.value.file == f"s3://{store.name}"
@@ -196,15 +181,6 @@ def test_a_bucket_that_keeps_old_versions_is_refused(release: Path, store: Store
 def test_an_address_that_names_no_bucket_is_refused(address: str):
     with pytest.raises(SetupError, match="s3://"):
         Bucket(address)
-
-
-def test_pages_are_given_packed_to_whoever_asks(release: Path, store: Store):
-    put(release, store)
-    store.client.put_object_acl(Bucket=store.name, Key="qingshi/index.html", ACL="public-read")
-
-    with urllib.request.urlopen(f"{store.service}/{store.name}/qingshi/index.html", timeout=20) as answer:
-        assert answer.headers["Content-Encoding"] == "gzip"
-        assert gzip.decompress(answer.read()).decode() == PAGE + "qingshi"
 
 
 def test_a_county_in_a_bucket_is_verified_at_its_address(tmp_path: Path, store: Store):

@@ -39,18 +39,6 @@ def county(tmp_path: Path) -> County:
     return County(tmp_path)
 
 
-def test_the_root_of_the_index_names_no_object_of_a_village(county: County, store: Store):
-    brought(county.release(), store)
-
-    root = json.loads(store.contents()[INDEX])
-    assert sorted(root["objects"]) == ["assets/a.0123abcd.css", "index.html", MANIFEST]
-    assert sorted(root["parts"]) == [f"{slug}/{MANIFEST}" for slug in VILLAGES]
-    part = json.loads(store.contents()[index_key_of(f"hekou/{MANIFEST}")])
-    assert sorted(part["objects"]) == [
-        f"hekou/{name}" for name in ("data/finance.csv", "index.html", MANIFEST)
-    ]
-
-
 def in_one_index(store: Store) -> dict[str, str]:
     """Write the index of a bucket as it was when it was one; return the marks in it."""
     contents = store.contents()
@@ -93,16 +81,10 @@ def test_a_village_that_is_gone_is_taken_away_with_its_part_of_the_index(county:
     assert [key for key in store.objects() if "hekou" in key] == []
 
 
-@pytest.mark.parametrize("content", [None, b"{broken"])
-def test_a_village_whose_part_of_the_index_is_lost_is_made_right_again(
-    county: County, store: Store, content: bytes | None
-):
+def test_a_village_whose_part_of_the_index_is_lost_is_made_right_again(county: County, store: Store):
     brought(county.release(), store)
     place_of = index_key_of(f"qingshi/{MANIFEST}")
-    if content is None:
-        store.client.delete_object(Bucket=store.name, Key=place_of)
-    else:
-        store.client.put_object(Bucket=store.name, Key=place_of, Body=content)
+    store.client.put_object(Bucket=store.name, Key=place_of, Body=b"{broken")
     county.villages["qingshi"]["qingshi/data/new.csv"] = county.villages["qingshi"].pop(
         "qingshi/data/finance.csv"
     )

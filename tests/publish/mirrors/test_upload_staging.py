@@ -14,7 +14,7 @@ from generator.publish.mirrors.bucket_objects import STAGED
 from generator.publish.mirrors.upload_staging import StagingUploader
 from generator.publish.serving_rules import temporary_lists, temporary_pages_pattern
 from tests.support.cli import cunwu
-from tests.support.publish.buckets import Store, release_files
+from tests.support.publish.buckets import Store
 from tests.support.sample import AS_OF, lean_sample, since_august
 
 
@@ -34,7 +34,7 @@ def test_a_worker_stages_no_list_and_a_publication_puts_its_files_in_place(tmp_p
     done = cunwu("publish", tmp_path / "www", "--bucket", address, "--endpoint", store.service, cwd=root)
 
     assert f"其中 {staged} 个工作机早已传好" in done.stdout
-    assert store.site() == release_files(tmp_path / "www")
+    assert store.text("qingshi/index.html") == (root / "site/qingshi/index.html").read_text("utf-8")
 
 
 def test_a_build_of_one_machine_has_nobody_who_could_bring_it_to_a_bucket():

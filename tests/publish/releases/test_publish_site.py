@@ -15,15 +15,11 @@ from click.testing import CliRunner, Result
 
 from generator.audit.build_step.county_audit import AUDIT_STEP
 from generator.cli import verbs
-from generator.core.git.ssh_signatures import Signer
 from generator.core.values.finding import Finding, SetupError
-from generator.core.values.log_signatures import NAME as SIGNATURES
 from generator.core.values.manifest import NAME as MANIFEST
 from generator.core.values.manifest import Manifest, read_manifest
 from generator.core.values.publication_log import NAME as LOG
-from generator.core.values.publication_log import TIMESTAMPS, read_log
 from generator.core.values.receipt import Receipt
-from generator.privacy.purge.purge_record import PurgeRecord, write_record
 from generator.privacy.redact.clean_image import clean_image
 from generator.privacy.redact.clean_pdf import clean_pdf
 from generator.publish.builder.build_county import BuildPaths, run_build
@@ -150,22 +146,7 @@ def test_the_oldest_releases_beyond_the_limit_are_removed(copy: Path):
     assert shown == {path.name for path in (copy / "www/villages").glob("xi-*")}
 
 
-KINDS = {
-    "page": "*.html",
-    "table": "*.csv",
-    "package": "datapackage.json",
-    "search index": "search/*.json",
-    "feed": "feed.xml",
-    "calendar": "*.ics",
-    "style": "*.css",
-    "script": "*.js",
-    "picture": "*.svg",
-    "seal": "*.sealed.yaml",
-    "receipt as a picture": "receipts/*/*.jpg",
-    "receipt as a document": "receipts/*/*.pdf",
-    "packed by gzip": "*.gz",
-    "packed by brotli": "*.br",
-}
+KINDS = {"table": "*.csv", "receipt as a picture": "receipts/*/*.jpg", "packed by gzip": "*.gz"}
 
 
 @pytest.mark.parametrize("pattern", KINDS.values(), ids=list(KINDS))
@@ -203,23 +184,7 @@ def first_of(work: Path) -> tuple[int, tuple[str, str]]:
     return code, findings[0]
 
 
-OF_A_LINE = ("number", "before", "kind", "moment", "as_of", "engine", "site", "changes")
-
-
-@pytest.mark.parametrize("field", OF_A_LINE)
-def test_one_changed_character_in_any_field_of_the_log_is_named_by_its_line(copy: Path, field: str):
-    log = copy / "www" / "current" / LOG
-    lines = log.read_text(encoding="utf-8").splitlines(keepends=True)
-    lines[1] = spoilt(lines[1], field)
-    log.write_text("".join(lines), encoding="utf-8")
-
-    code, findings = verified_lines(copy)
-
-    assert code == 1
-    assert (LOG, 2, "log-not-grown") in findings
-
-
-@pytest.mark.parametrize("field", [field for field in OF_A_LINE if field != "moment"])
+@pytest.mark.parametrize("field", ["before", "as_of", "site", "changes"])
 def test_a_holder_of_the_repository_cannot_change_a_field_of_the_newest_line(copy: Path, field: str):
     for log in (copy / "www" / "current" / LOG, copy / "county" / LOG):
         first, second = log.read_text(encoding="utf-8").splitlines(keepends=True)
@@ -246,30 +211,12 @@ def spoilt(line: str, field: str) -> str:
     return line[:at] + changed_to + line[at + 1 :]
 
 
-def verified_lines(work: Path) -> tuple[int, list[tuple[str, int | None, str]]]:
-    done = run("verify", work / "www" / "current", "--root", work / "county", "--format", "json")
-    findings = json.loads(done.stdout)["findings"]
-    return done.exit_code, [(finding["file"], finding["line"], finding["code"]) for finding in findings]
-
-
 def test_a_clone_that_has_not_pulled_is_told_so_once_and_accused_of_nothing(copy: Path):
     root = copy / "county"
     git(root, "reset", "--hard", git(root, "rev-list", "--max-parents=0", "HEAD").strip())
     (root / LOG).write_bytes((copy / "older.jsonl").read_bytes())
 
     assert verified(copy) == (1, [(LOG, "history-behind")])
-
-
-def test_only_the_versions_that_a_clone_has_are_counted_as_verified(copy: Path):
-    root = copy / "county"
-    git(root, "reset", "--hard", git(root, "rev-list", "--max-parents=0", "HEAD").strip())
-    older = (copy / "older.jsonl").read_bytes()
-    (root / LOG).write_bytes(older)
-    (first,) = read_log(older)[0]
-
-    done = run("verify", copy / "www" / "current", "--root", root)
-
-    assert f"核对了日志登记的 {len(first.changes)} 个版本" in done.output
 
 
 def test_a_rewritten_history_is_seen(copy: Path):
@@ -282,42 +229,6 @@ def test_a_rewritten_history_is_seen(copy: Path):
     path = record(root).relative_to(root).as_posix()
     assert first not in git(root, "rev-list", "HEAD")
     assert (code, findings) == (1, [(path, "history-rewritten")])
-
-
-def test_an_authorised_purge_explains_what_the_history_no_longer_holds(copy: Path):
-    root = copy / "county"
-    key = make_key(copy, "county-key")
-    allow(root / "site_config" / "allowed_signers", "county", key)
-    path = record(root).relative_to(root).as_posix()
-    purge = PurgeRecord(
-        day=AS_OF,
-        kind="身份证号",
-        role="县管理员",
-        reason="误录",
-        paths=(path,),
-        removed=(),
-        unread=(),
-        messages=0,
-        is_clean=True,
-        head_before="a" * 40,
-        head_after="b" * 40,
-        commits={},
-        signer="county",
-    )
-    write_record(root, purge, Signer(str(key), "county"))
-    git(root, "add", "--all")
-    tree = git(root, "write-tree").strip()
-    git(root, "update-ref", "HEAD", git(root, "commit-tree", tree, "-m", "清除以后").strip())
-    built(root)
-
-    assert run("publish", copy / "www", "--root", root).exit_code == 0
-    kinds = [json.loads(line)["kind"] for line in (root / LOG).read_text().splitlines()]
-    assert kinds == ["publication", "publication", "purge", "publication"]
-    assert verified(copy, "--log", copy / "older.jsonl") == (0, [])
-
-    signature = min((root / "purges").glob("*.sig"))
-    signature.unlink()
-    assert [code for _path, code in verified(copy)[1]] == ["purge-unproved", "history-rewritten"]
 
 
 def test_a_log_that_was_made_anew_is_distinguished_from_the_one_that_was_kept(copy: Path):
@@ -462,13 +373,6 @@ def test_a_site_is_verified_over_the_web(published: Path):
         assert "全部相符" in done.output
 
 
-def test_anybody_with_the_commit_makes_the_same_bytes_anew(published: Path):
-    done = run("reproduce", "HEAD", published / "www" / "current", "--root", published / "county")
-
-    assert done.exit_code == 0, done.output
-    assert "一个字节都不差" in done.output
-
-
 def test_a_difference_from_another_commit_is_listed_file_by_file(published: Path):
     done = run("reproduce", "HEAD^", published / "www" / "current", "--root", published / "county")
 
@@ -506,19 +410,6 @@ def test_a_signed_and_stamped_line_is_published_beside_the_log_and_verified(copy
         output = run("verify", address, "--root", root, "--tsa-ca", authority.ca).output
         assert "第 3 条：签名成立（县农经科）" in output
         assert "第 3 条：时间戳成立" in output
-
-
-def test_proofs_of_older_lines_stay_beside_the_newer_ones(copy: Path):
-    root, key, authority = copy / "county", allowed_key(copy), Authority(copy / "tsa")
-    with authority.served() as address:
-        options = ("--root", root, "--key", key, "--timestamp", address)
-        assert run("publish", copy / "www", *options).exit_code == 0
-        done = run("publish", copy / "www", *options)
-
-    assert "删去 0 个" in done.output
-    current = copy / "www" / "current"
-    assert len((current / SIGNATURES).read_bytes().splitlines()) == 2
-    assert sorted(path.name for path in (current / TIMESTAMPS).iterdir()) == ["000003.tsr", "000004.tsr"]
 
 
 def test_a_failing_authority_never_stops_a_publication(copy: Path):

@@ -39,6 +39,7 @@ def edit(county: Repo, file: str) -> None:
     county.write(file, (county.root / file).read_bytes() + b"\n")
 
 
+@pytest.mark.slow
 def test_a_draft_is_refused_unless_it_is_named_as_the_main_branch(county: Repo):
     county.git("switch", "--quiet", "--create", "draft")
 
@@ -54,8 +55,10 @@ def test_a_refused_first_publication_prints_only_its_reason(county: Repo):
     assert (done.returncode, len(done.stderr.splitlines())) == (3, 1)
 
 
-@pytest.mark.parametrize("file", [LEDGER, SETTINGS])
-@pytest.mark.parametrize("flag", ["--no-skip-worktree", "--skip-worktree", "--assume-unchanged"])
+@pytest.mark.parametrize(
+    ("file", "flag"),
+    [(LEDGER, "--no-skip-worktree"), (LEDGER, "--skip-worktree"), (SETTINGS, "--assume-unchanged")],
+)
 def test_an_edit_is_refused_even_if_git_overlooks_it(county: Repo, file: str, flag: str):
     county.git("update-index", flag, file)
     assert refused(county) == []

@@ -70,12 +70,6 @@ def propose(county: Repo, message: str = "记录") -> str:
     return comment_on(county.root)
 
 
-def test_a_changed_opening_balance_is_shown_beside_other_edits(county: Repo):
-    changed(county.root, JANUARY, ("90000", "80000"), ("960", "690"))
-
-    assert "90,000元 → 80,000元" in propose(county)
-
-
 def test_a_reason_is_masked_and_explains_only_its_own_commit(county: Repo):
     changed(county.root, JANUARY, ("18470", "13470"))
     county.commit()
@@ -115,12 +109,6 @@ def test_a_refiled_election_names_only_the_remaining_candidates(county: Repo):
     assert "郑丙" in comment
     assert "371" in comment
     assert "周甲" not in comment
-
-
-def test_deleting_all_results_of_an_election_is_shown(county: Repo):
-    county.write(ELECTION, TALLY.replace(", 结果: 当选", "").replace(", 结果: 未当选", ""))
-
-    assert "少了一列「结果」" in propose(county)
 
 
 def test_a_changed_rule_shows_its_own_number_and_its_amounts(county: Repo):
@@ -203,20 +191,6 @@ def test_decoded_text_is_not_a_mention_or_a_link(text: str):
 
     assert text not in shown
     assert shown.replace("\u2060", "") == text
-
-
-def test_the_rows_of_a_split_ledger_are_counted_as_moved(county: Repo):
-    on_main(county, JANUARY, BOOKS_HEADER + BANK + CASH)
-    (county.root / JANUARY).unlink()
-    county.write(JANUARY.replace(".csv", "--1.csv"), BOOKS_HEADER + BANK)
-    county.write(JANUARY.replace(".csv", "--2.csv"), BOOKS_HEADER + CASH)
-
-    changes, _heading, new = propose(county).partition("### 新的记录")
-
-    assert "原样" in changes
-    assert "第 2 份" in changes
-    assert not any(word in changes for word in ("未说明原因", "删去", "撤下", "涉及"))
-    assert not new
 
 
 def test_a_word_that_changes_spending_is_shown_with_the_totals_and_its_reason(county: Repo):

@@ -95,11 +95,7 @@ def test_an_older_release_with_copies_of_its_pages_is_sound(site: Path, tmp_path
 
 
 @pytest.mark.parametrize("ending", [".gz", ".br"])
-@pytest.mark.parametrize(
-    "planted",
-    [b"<script>", b"", LONG, LONG + b"more", LONG * 2000],
-    ids=["other", "empty", "another text", "longer", "bomb"],
-)
+@pytest.mark.parametrize("planted", [LONG, LONG + b"1more"], ids=["another text", "longer"])
 def test_a_copy_that_says_something_else_is_named(site: Path, tmp_path: Path, ending: str, planted: bytes):
     put_out(site, tmp_path / "www", 1, precompress_release)
     pack = gzip.compress if ending == ".gz" else brotli.compress

@@ -53,18 +53,6 @@ def files_with(site: Path, text: str) -> set[str]:
     return {path for path in files_below(site) if text.encode() in (site / path).read_bytes()}
 
 
-def test_a_purge_explains_a_second_ledger(county: EnglishCounty):
-    payee = "吴春梅"
-    rows = f"{OPENING.replace('900', '700')}2026-10-06,Paid to {payee},,300\n"
-    county.write(f"{VILLAGE}/finance/2026-10 {payee}大病救助专户.csv", rows)
-    signing = add_signer(county)
-    assert list(publish(county).glob("qingshi/finance/2026-10--book-*"))
-
-    purge(county, payee, *signing)
-
-    assert files_with(publish(county), payee) == set()
-
-
 def test_a_value_that_is_left_only_in_the_log_gets_no_second_record(county: EnglishCounty):
     county.write(f"{VILLAGE}/meeting/2026年9月20日--edith-crowther-leukaemia.yaml", MEETING)
     signing = add_signer(county)
@@ -83,7 +71,7 @@ def test_a_value_that_is_left_only_in_the_log_gets_no_second_record(county: Engl
 
 def test_an_unsigned_purge_is_accepted_only_from_before_the_first_signer(county: EnglishCounty):
     county.write(f"{VILLAGE}/finance/2026-10.csv", f"{OPENING}2026-10-06,Paid to {NAME},,300\n")
-    county.commit("Add a payment")
+    publish(county)
     purge(county, NAME, "--unsigned")
     publish(county)
     county.git("branch", "early")

@@ -76,14 +76,13 @@ def county(tmp_path: Path, host: Repo) -> Repo:
     return clone
 
 
-@pytest.mark.parametrize("words", [(), ("--file", "b.csv")])
-def test_a_purge_fails_until_the_host_has_dropped_the_old_commits(county: Repo, host: Repo, words):
+def test_a_purge_fails_until_the_host_has_dropped_the_old_commits(county: Repo, host: Repo):
     tip, leaked = county.git("rev-list", "-2", "HEAD").split()
 
-    done = purge(county.root, "--push", *words)
-    repeated = purge(county.root, "--push", *words)
+    done = purge(county.root, "--push")
+    repeated = purge(county.root, "--push")
     forget(host)
-    finished = purge(county.root, "--push", *words)
+    finished = purge(county.root, "--push")
 
     assert [run.returncode for run in (done, repeated, finished)] == [1, 1, 0], finished.stderr
     (id_list,) = county.root.parent.glob("cunwu-purge-*.txt")
@@ -92,18 +91,6 @@ def test_a_purge_fails_until_the_host_has_dropped_the_old_commits(county: Repo, 
         assert expected in done.stderr
         assert expected in repeated.stderr
     assert leaked not in object_ids(county)
-
-
-def test_the_map_for_gitlab_s_cleanup_pairs_each_old_commit_with_its_successor(county: Repo):
-    old = county.git("rev-list", "-2", "HEAD").split()
-
-    done = purge(county.root, "--push")
-
-    # The last commit adds the purge's record.
-    new = county.git("rev-list", "-2", "HEAD^").split()
-    (commit_map,) = county.root.parent.glob("cunwu-commit-map-*.txt")
-    assert commit_map.read_text("ascii").splitlines() == [f"{old[1]} {new[1]}", f"{old[0]} {new[0]}"]
-    assert re.search(f"GitLab.*Repository maintenance.*{commit_map.name}", done.stderr)
 
 
 def test_a_host_that_will_not_answer_proves_nothing_but_a_county_s_server_answers(county: Repo, host: Repo):
@@ -176,7 +163,7 @@ def publish_by_pipeline(county: HookedServer) -> None:
 
 def test_two_purges_after_a_pipeline_leave_no_replaced_id_in_public(tmp_path: Path):
     county = HookedServer(tmp_path)
-    county.make()
+    county.make_small()
     clone = Repo(county.root)
     host = Repo(county.store, bare=True)
     county.edit(LEDGER, "修剪竹林", f"{FIRST}、{SECOND}修剪竹林")

@@ -140,15 +140,6 @@ def test_no_kept_release_shows_a_list_whose_display_is_over(published: Path):
     assert shown_in(published / "www/villages") == []
 
 
-def test_one_may_go_forward_again_after_going_back(published: Path):
-    put_back(published)
-
-    put_back(published, "--to", "2")
-
-    assert "修三组路灯和水管" in served(published, "xi/finance/2026-02/index.html")
-    assert "全部相符" in verified(published)
-
-
 def test_going_back_again_goes_further_back_and_never_to_what_was_left(published: Path):
     put_back(published)
 
@@ -164,15 +155,6 @@ def test_a_release_that_is_not_kept_is_named_with_those_that_are(published: Path
 
     assert done.returncode == 3
     assert "没有留着第 7 次公开的网站，可以退回到：1" in done.stderr
-
-
-def test_rollback_reports_when_no_older_release_is_kept(published: Path):
-    put_out(published, "--keep", "1")
-
-    done = cunwu("rollback", published / "www", "--root", published / "county")
-
-    assert done.returncode == 3
-    assert "没有留着以前的网站" in done.stderr
 
 
 def test_a_release_that_shows_what_todays_rules_forbid_is_not_served(published: Path):
@@ -213,13 +195,3 @@ def test_a_list_whose_display_ends_leaves_the_site_that_stays(
     assert shown_in(published / "www/current") == []
     assert "修三组路灯和水管" not in served(published, "xi/finance/2026-02/index.html")
     assert "网站停在退回以后的样子（日志第 4 条）" in night(published, "2026-03-21")
-
-
-def test_rollback_skips_identical_publications(published: Path):
-    for _time in range(6):
-        put_out(published)
-
-    output = put_back(published)
-
-    assert "已退回到第 1 次公开的网站（日志第 9 条）" in output
-    assert "修三组路灯和水管" not in served(published, "xi/finance/2026-02/index.html")

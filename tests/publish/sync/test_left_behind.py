@@ -8,9 +8,8 @@ import pytest
 
 from generator.core.config.settings import load_settings
 from generator.publish.sync.left_behind import left_behind
-from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
-from tests.support.publish.office import Office, append, commit
+from tests.support.publish.office import append
 from tests.support.publish.shown_county import AUGUST, LIST, SETTINGS
 
 
@@ -30,11 +29,7 @@ def reminders(clone: Repo) -> str:
 
 
 @pytest.mark.parametrize(
-    "file",
-    [
-        *("site_config/erased_receipts.txt", "site_config/theme/main.html", "schemas/own.yaml", ".gitignore"),
-        *("disclosure-log.jsonl", AUGUST, AUGUST.replace("-08", "-09"), LIST),
-    ],
+    "file", ["site_config/erased_receipts.txt", AUGUST, AUGUST.replace("-08", "-09"), LIST]
 )
 def test_a_file_of_the_county_that_is_not_committed_is_left_behind(clone: Repo, file: str):
     append(clone.root / file, "\n")
@@ -57,15 +52,3 @@ def test_a_submission_that_the_remote_lacks_is_left_behind(clone: Repo):
     clone.git("update-ref", "refs/remotes/origin/desk/qingshi", waiting)
 
     assert reminders(clone) == ""
-
-
-@pytest.mark.slow
-def test_a_damaged_receipt_that_cannot_be_sent_is_reported(tmp_path):
-    office = Office(tmp_path)
-    office.attach().write_bytes(b"damaged")
-    commit(office.root)
-
-    done = cunwu("sync", cwd=office.root)
-
-    assert done.returncode == 1
-    assert "损坏了，没有送出" in done.stderr

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-import shutil
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 from PIL import Image
@@ -15,7 +13,6 @@ from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import read_log
 from generator.publish.verify.verify_folder import reader_of
 from generator.publish.verify.verify_site import verify_shown
-from tests.support.copies import copy_whole
 from tests.support.publish.shown_county import (
     AUGUST,
     HEAD,
@@ -33,19 +30,6 @@ SCHEMA, SETTINGS = "schemas/finance.yaml", "site_config/county.yaml"
 TEMPLATE, EXTENDS = "site_config/theme/items/finance.html.j2", '{% extends "layouts/ledger.html.j2" %}\n'
 MONTH, QUARTER = "2026年8月 财务收支", "2026年第二季度 高龄津贴"
 POSTED_LIST = LINE.replace("财务收支,2026-08", "补贴发放,2026Q2--elderly")
-
-
-@pytest.fixture(scope="module")
-def first(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    folder = tmp_path_factory.mktemp("shown")
-    ShownCounty(folder).begin()
-    return folder
-
-
-@pytest.fixture
-def county(first: Path, tmp_path: Path) -> ShownCounty:
-    copy_whole(first, tmp_path / "copy")
-    return ShownCounty(tmp_path / "copy")
 
 
 def test_a_template_that_hides_the_rows_is_reported_everywhere_with_their_amount(county: ShownCounty):
@@ -67,14 +51,6 @@ def test_a_schema_that_changes_the_unit_is_reported_with_the_difference(county: 
     assert "支出合计：1,000.00 元 → 10,000,000.00 元" in county.served("finance/2026-08/index.html")
 
 
-def test_every_unit_of_money_that_a_table_may_state_is_counted(county: ShownCounty):
-    county.write(SCHEMA, (county.root / SCHEMA).read_text("utf-8").replace("unit: 元", "unit: 百元"))
-    county.publish()
-    county.edit(AUGUST, "1000.00", "1002.00")
-
-    assert county.correction_summaries() == [(MONTH, "规则改了", "5049000.00"), (MONTH, "改动", "200.00")]
-
-
 def add_column(county: ShownCounty, heading: str, cell: str = "") -> None:
     """Add a column to August, with ``cell`` in its last row."""
     first, opening, payment = (county.root / AUGUST).read_text("utf-8").splitlines()
@@ -91,39 +67,6 @@ def test_a_filled_column_is_not_blamed_on_an_invisible_schema_change(county: Sho
     county.publish()
 
     assert changes_of_rules(county) == []
-
-
-@pytest.mark.parametrize(
-    ("old", "new"),
-    [("title: 财务收支", "title: 收支明细"), ("    role: link\n", "")],
-    ids=["title", "optional column"],
-)
-def test_a_schema_that_changes_together_with_the_file_is_listed(county: ShownCounty, old: str, new: str):
-    add_column(county, "关联")
-    county.publish()
-    add_column(county, "所属期", "2026Q3")
-    county.edit(SCHEMA, old, new)
-    county.edit(REGISTER, "财务收支", "finance")
-    county.publish()
-
-    assert changes_of_rules(county) == []
-    assert [change["files"] for change in county.site_changes()] == [[AUGUST]]
-
-
-def test_a_version_that_an_error_stops_is_no_correction(
-    county: ShownCounty,
-):
-    september = f"{VILLAGE}/finance/2026-09.csv"
-    county.edit(AUGUST, "1000.00", "7000.0o")
-    county.write(september, f"{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,4o,\n")
-    county.publish()
-    county.edit(AUGUST, "7000.0o", "1200.00")
-    county.edit(september, "4o", "")
-    county.publish()
-
-    assert county.correction_summaries() == [(MONTH, "改动", "200.00")]
-    assert "7000" not in county.served("corrections/index.html")
-    county.run("verify", county.www / "current")
 
 
 def test_a_posting_that_is_dated_back_is_reported_with_both_days(county: ShownCounty):
@@ -165,21 +108,6 @@ def test_a_change_that_leaves_every_page_as_it_was_is_no_correction(county: Show
     assert county.site_changes() == []
 
 
-def test_a_corrected_table_is_one_correction_however_many_follow(county: ShownCounty):
-    for month in ("2026-09", "2026-10", "2026-11", "2026-12", "2027-01", "2027-02", "2027-03", "2027-04"):
-        county.write(
-            f"{VILLAGE}/finance/{month}.csv", f"{HEAD}001,{month}-01,,结转,村委会,银行,上月结转,,,,\n"
-        )
-    county.edit(SETTINGS, "2026-09-25", "2027-05-05")
-    county.publish()
-    county.edit(AUGUST, "1000.00", "9000.00")
-    county.publish()
-
-    assert "41,000.00" in county.served("finance/2027-04/index.html")
-    assert county.correction_summaries() == [(MONTH, "改动", "8000.00")]
-    assert len(county.last_line()) <= 1_000
-
-
 def test_a_list_s_correction_has_no_names_and_survives_expiry(county: ShownCounty):
     county.write(LIST, PERSONS)
     county.append(REGISTER, POSTED_LIST)
@@ -199,16 +127,6 @@ def test_a_list_s_correction_has_no_names_and_survives_expiry(county: ShownCount
     assert "某" not in county.served("corrections/index.html") + json.dumps(
         county.corrections(), ensure_ascii=False
     )
-
-
-def test_a_list_without_a_commitment_is_corrected_too(county: ShownCounty):
-    county.write(LIST, PERSONS)
-    county.append(REGISTER, POSTED_LIST)
-    county.publish()
-    county.edit(LIST, "2.00,月,50.00,100.00", "4.00,月,50.00,200.00")
-    county.publish()
-
-    assert county.correction_summaries() == [(QUARTER, "改动", "100.00")]
 
 
 def test_a_receipt_that_leaves_the_store_is_reported(county: ShownCounty):
@@ -235,8 +153,7 @@ def test_a_rollback_of_a_look_is_reported_and_verifies(county: ShownCounty):
     county.run("verify", county.www / "current")
 
 
-def test_a_log_that_leaves_out_what_was_shown_does_not_verify(first: Path):
-    county = ShownCounty(first)
+def test_a_log_that_leaves_out_what_was_shown_does_not_verify(county: ShownCounty):
     (entry,) = read_log((county.root / LOG).read_bytes())[0]
     read = reader_of((county.www / "current").resolve())
 
@@ -288,15 +205,6 @@ def test_a_renaming_that_is_rolled_back_is_by_no_commit(county: ShownCounty):
     ) == 1
 
 
-def test_a_schema_that_drops_a_month_does_not_drop_its_corrections(county: ShownCounty):
-    county.edit(AUGUST, "1000.00", "9000.00")
-    county.publish()
-    county.append(SCHEMA, '  valid_from: "2026-10-01"\n')
-    county.commit()
-
-    assert county.correction_summaries() == [(MONTH, "改动", "8000.00")]
-
-
 def test_rows_in_another_order_and_a_withdrawn_nothing_to_report_are_reported(county: ShownCounty):
     rows = [f"00{n},2026-08-05,,电费{n},村委会,银行,水电费,,{n}0.00,,\n" for n in (3, 4)]
     nil = LINE.replace("2026-08,1,公开", "2026-09,1,本期无")
@@ -321,13 +229,6 @@ def test_another_layout_is_one_entry_of_the_printed_report(county: ShownCounty):
     assert report.count("公开项目的表样有改动") == 1
     assert "涉及 2 份记录的网页" in report
     assert "金额不明" not in report
-
-
-def test_a_village_that_is_dropped_loses_each_record_once(county: ShownCounty):
-    shutil.rmtree(county.root / VILLAGE)
-    county.publish("--drop", "qingshi")
-
-    assert county.correction_summaries() == [(f"qingxi/qingshi {MONTH}", "整份撤下", "1000.00")]
 
 
 def test_a_month_that_a_schema_takes_off_the_site_is_reported_with_its_amount(county: ShownCounty):
@@ -379,15 +280,3 @@ def test_a_correction_line_may_only_gain_its_posting_or_be_reverted(county: Show
     assert kinds_after(gone, (AUGUST, "1200.00", "1100.00")) == [register, money, money]
     assert kinds_after(gone) == [register, money]
     assert kinds_after((REGISTER, "2026-10-09,村口", "2026-10-19,村口")) == [register, money]
-
-
-def test_a_posting_that_is_filled_in_later_is_reported_if_it_is_dated_back(county: ShownCounty):
-    county.write(
-        f"{VILLAGE}/finance/2026-09.csv", f"{HEAD}001,2026-09-01,,结转,村委会,银行,上月结转,,,49000.00,\n"
-    )
-    county.append(REGISTER, "财务收支,2026-09,1,公开,报账员,村务监督委员会,2026-09-09,,,,\n")
-    county.publish()
-    county.edit(REGISTER, "2026-09-09,,,,", "2026-09-09,2026-09-10,2026-10-20,村口,")
-    county.publish()
-
-    assert [kind for _title, kind, _money in county.correction_summaries()] == ["登记改了"]

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import gzip
 import json
+import os
+import secrets
 import subprocess
 import sys
 import time
@@ -12,6 +14,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
+
+import pytest
 
 from generator.publish.storage.release_folders import files_below
 
@@ -45,17 +49,18 @@ class Store:
     name: str
     client: Any
 
-    def objects(self) -> dict[str, dict[str, Any]]:
+    def paths(self) -> list[str]:
         pages = self.client.get_paginator("list_objects_v2").paginate(Bucket=self.name)
-        keys = [entry["Key"] for page in pages for entry in page.get("Contents", ())]
-        return {key: self.client.get_object(Bucket=self.name, Key=key) for key in keys}
+        return [entry["Key"] for page in pages for entry in page.get("Contents", ())]
+
+    def text(self, key: str) -> str:
+        return _content_of(self.client.get_object(Bucket=self.name, Key=key)).decode()
+
+    def objects(self) -> dict[str, dict[str, Any]]:
+        return {key: self.client.get_object(Bucket=self.name, Key=key) for key in self.paths()}
 
     def contents(self) -> dict[str, bytes]:
-        opened = {}
-        for key, answer in self.objects().items():
-            content = answer["Body"].read()
-            opened[key] = gzip.decompress(content) if answer.get("ContentEncoding") == "gzip" else content
-        return opened
+        return {key: _content_of(answer) for key, answer in self.objects().items()}
 
     def site(self) -> dict[str, bytes]:
         """Return the contents without the program's own index."""
@@ -68,6 +73,31 @@ class Store:
 
     def has_text(self, text: str) -> bool:
         return any(text.encode() in content for content in self.contents().values())
+
+
+def _content_of(answer: dict[str, Any]) -> bytes:
+    content = answer["Body"].read()
+    return gzip.decompress(content) if answer.get("ContentEncoding") == "gzip" else content
+
+
+def new_store(service: str) -> Store:
+    import boto3
+
+    client = boto3.client("s3", endpoint_url=service)
+    name = f"county-{secrets.token_hex(6)}"
+    client.create_bucket(Bucket=name)
+    return Store(service, name, client)
+
+
+def use_made_up_keys(monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in [name for name in os.environ if name.startswith("AWS_")]:
+        monkeypatch.delenv(name)
+    monkeypatch.setenv("AWS_ACCESS_KEY_ID", "made-up")
+    monkeypatch.setenv("AWS_SECRET_ACCESS_KEY", "made-up")
+    monkeypatch.setenv("AWS_DEFAULT_REGION", "us-east-1")
+    monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
+    monkeypatch.setenv("AWS_SHARED_CREDENTIALS_FILE", os.devnull)
+    monkeypatch.setenv("AWS_CONFIG_FILE", os.devnull)
 
 
 def release_files(target: Path) -> dict[str, bytes]:

@@ -32,7 +32,7 @@ class Server(HookedServer):
 
     def begin(self) -> None:
         """Publish three times; the cache of the first, from before a correction, stays in old/."""
-        self.make()
+        self.make_small()
         self.edit(COUNTY, 'as_of: "2026-09-25"\n', "")
         self.edit(COUNTY, "content_private", "../private/content")
         self.edit(COUNTY, "receipts: receipts\n", "")
@@ -97,7 +97,7 @@ class Pipeline(Server):
                 if (former / name).exists():
                     shutil.copytree(former / name, self.work / name, copy_function=shutil.copyfile)
             shutil.rmtree(former)
-            shutil.rmtree(self.www)
+            shutil.rmtree(self.www, ignore_errors=True)
 
 
 def pages(site: Path) -> dict[str, str]:

@@ -60,6 +60,14 @@ class HookedServer(ShownCounty):
         allow(self.root / "site_config/allowed_signers", "admin", make_key(self.folder), _NAMESPACES)
         self.commit()
 
+    def make_small(self) -> None:
+        """Do what ``make`` does, without the files that a publication only scans or loads in vain."""
+        self.make()
+        vocabularies = (self.root / "schemas/vocabulary").iterdir()
+        unused = [str(path) for path in vocabularies if not (self.root / "schemas" / path.name).exists()]
+        self.git("rm", "--quiet", "-r", ".vscode", "ci/requirements.txt", "schemas/README.md", *unused)
+        self.commit("--amend")
+
     def begin(self) -> None:
         """Make the county and the server, and push the one to the other."""
         self._connect()

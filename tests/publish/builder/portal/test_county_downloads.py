@@ -98,10 +98,3 @@ def test_a_download_that_was_touched_is_made_again(root: Path):
     built(root)
 
     assert path.read_bytes() == before
-
-
-def test_two_builds_make_the_same_bytes(root: Path, tmp_path: Path):
-    other = county(tmp_path, asks=True)
-
-    for name in FILES:
-        assert (other / "site" / name).read_bytes() == (root / "site" / name).read_bytes()

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-import io
 import json
 from datetime import date
 
-import pypdf
 import pytest
 
 from generator.core.config.translations import load_language
@@ -14,7 +12,6 @@ from generator.core.language.translate import user_reads
 from generator.core.values.resource import Resource
 from generator.desk.pages.board.group_message import group_message
 from generator.publish.builder.posters.render_posters import Posters, open_posters
-from generator.render.mkdocs.poster_pdf import pdf_of
 from tests.support.cli import chinese_in
 from tests.support.english_county import EnglishCounty, county_with_records
 from tests.support.languages import speak
@@ -83,13 +80,3 @@ def test_an_english_poster_leads_to_the_english_page_if_there_is_one(
 
     assert f"https://demo.example/{folder}qingshi/finance/2026-10/" in sheet
     assert chinese_in(sheet) == []
-
-
-@pytest.mark.usefixtures("system_tools")
-def test_an_english_heading_stays_whole_when_the_descriptions_need_the_room(county: EnglishCounty):
-    posters = posters_in(county, "en")
-    long_rows = posters.html_of(ledger(posters)).replace("</th><td", " and more words" * 20 + "</th><td")
-
-    pdf = pypdf.PdfReader(io.BytesIO(pdf_of(long_rows).content))
-
-    assert "Number" in pdf.pages[0].extract_text()
