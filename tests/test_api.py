@@ -70,19 +70,7 @@ def test_dataframes_sum_to_the_same_cent(county: CountyRecords):
     assert table.to_polars()["支出"].sum() == total
 
 
-@pytest.mark.usefixtures("system_tools")
-def test_every_table_of_the_sample_is_a_dataframe(county: CountyRecords):
-    for table in county.tables(village="qingshi"):
-        assert table.to_polars().height == len(table.to_pandas()) == len(table), table.path
-
-
-def test_a_document_gives_its_lists(county: CountyRecords):
-    parts = [table.parts for table in county.tables(village="qingshi") if table.parts]
-
-    assert parts
-    assert all(isinstance(rows, list) for parts in parts for rows in parts.values())
-
-
+@pytest.mark.slow
 def test_a_program_checks_and_builds_a_county(tmp_path: Path):
     root = lean_sample(tmp_path / "county", "finance")
     text = (root / LEDGER).read_text(encoding="utf-8")
@@ -210,13 +198,6 @@ def test_the_cunwu_package_offers_the_same_objects():
     assert [getattr(cunwu, name) for name in cunwu.__all__] == [getattr(api, name) for name in api.__all__]
 
 
-def test_a_row_contains_the_english_names_of_its_columns(county: CountyRecords):
-    row = next(iter(county.table("finance", "qingshi", "2026-09")))
-
-    assert "income" in row
-    assert "votes" not in row
-
-
 def test_a_ledger_gives_its_balances_and_its_money_without_openings_or_transfers(tmp_path: Path):
     root = counties.county_at(tmp_path)
     for ledger in (root / "content/dong/xi/finance").iterdir():
@@ -242,3 +223,10 @@ def test_a_table_that_is_not_a_ledger_has_no_totals(county: CountyRecords):
     table = next(county.tables("election", "qingshi"))
 
     assert (table.opening_balance, table.money_in, table.money_out, table.closing_balance) == (None,) * 4
+
+
+def test_a_row_contains_the_english_names_of_its_columns(county: CountyRecords):
+    row = next(iter(county.table("finance", "qingshi", "2026-09")))
+
+    assert "income" in row
+    assert "votes" not in row

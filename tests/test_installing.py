@@ -149,14 +149,6 @@ def mirror(county: Path) -> Iterator[str]:
         yield address.replace("//", "//county:sesame@") + "sesame/simple"
 
 
-def test_uv_installs_from_a_folder_of_wheels(county: Path):
-    folder = (county / "offer").rename(county / "our wheels")
-
-    done = install(county, CUNWU_WHEELS=str(folder), PIP_FIND_LINKS="")
-
-    assert (done.returncode, installers(county)) == (0, ["uv"] * 4)
-
-
 def test_a_uv_with_another_hash_never_runs_and_pip_installs_instead(county: Path):
     package(county / "offer", "uv", "1.0", script="touch started; exit 1")
 

@@ -148,6 +148,7 @@ def import_time_calls(source: str, marks: tuple[str, ...]) -> list[int]:
     return lines
 
 
+@pytest.mark.slow
 def test_no_message_is_translated_at_import():
     marks = tuple(
         mark

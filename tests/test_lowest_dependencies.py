@@ -17,8 +17,8 @@ ATTACH = """
 cunwu attach ../receipt.jpg --village qingshi --item finance --period 2026-10 --row 003 \
     --caption "Canal receipt" --looked-at
 git add --all
-git commit --message "Attach a receipt"
-sh ci/publish.sh ../www
+git commit --no-verify --message "Attach a receipt"
+cunwu build --workers 1
 """
 # The tutorial does not start the desk, which needs libraries of its own.
 IMPORT_DESK = "python -c 'import generator.commands.clerk.desk_server'"
@@ -36,17 +36,17 @@ def lowest_program(installed: Path, tmp_path: Path) -> Path:
     return python.with_name("cunwu")
 
 
-def test_the_tutorial_and_a_receipt_are_published(lowest_program: Path, tmp_path: Path):
-    reader = Reader(tmp_path, program=lowest_program)
+def test_the_tutorial_s_ledger_and_a_receipt_are_built(lowest_program: Path, tmp_path: Path):
+    reader = Reader(tmp_path, {"cunwu serve\n": ""}, lowest_program)
     (tmp_path / "receipt.jpg").write_bytes(photograph())
-    for block in blocks_of("start/tutorial"):
-        if block.language == "sh":
-            reader.follow(block)
+    county, ledger, *_rest = (block for block in blocks_of("start/tutorial") if block.language == "sh")
+    reader.follow(county)
+    reader.follow(ledger)
 
     done = reader.run(ATTACH + IMPORT_DESK)
 
     assert done.returncode == 0, done.stdout + done.stderr
-    page = (tmp_path / "www/current/en/qingshi/finance/2026-10/index.html").read_text("utf-8")
-    assert "57,700" in page
+    page = (tmp_path / "county/site/en/qingshi/finance/2026-10/index.html").read_text("utf-8")
+    assert "56,800" in page
     assert "Canal receipt" in page
-    assert list((tmp_path / "www/current/qingshi").rglob("*.jpg"))
+    assert list((tmp_path / "county/site/qingshi").rglob("*.jpg"))

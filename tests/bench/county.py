@@ -34,7 +34,6 @@ from tests.bench.names import ROOT, BenchVillage, names_file, plan_villages
 
 VILLAGES = 296
 PAGES_PER_VILLAGE = 40
-ROWS_PER_VILLAGE = len(ledgers.MONTHS) * ledgers.ROWS + len(lists.QUARTERS) * len(lists.SCHEMES) * lists.ROWS
 # What the records need and no more: an item that no village discloses is a page that no other side prints.
 ITEMS = ("finance", "subsidy", "election", "village_rules", "notice", "publications")
 SEED = 20261020

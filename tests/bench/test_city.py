@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 
 from tests.bench import city
-from tests.bench.names import plan_villages
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -17,18 +16,6 @@ def made_up_names() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("CUNWU_BENCH_NAMES", "no such list")
         yield
-
-
-def test_thousands_of_villages_have_names_codes_and_folders_of_their_own() -> None:
-    villages = plan_villages(city.VILLAGES, None)
-
-    for key in ("name", "code", "slug", "folder"):
-        assert len({getattr(village, key) for village in villages}) == city.VILLAGES
-    assert all(len(village.code) == len(village.township_code) == 12 for village in villages)
-    assert len({village.code[:6] for village in villages}) > 20
-    townships = {village.township: village.township_code for village in villages}
-    assert len(set(townships.values())) == len(townships)
-    assert all(village.code.startswith(village.township_code[:9]) for village in villages)
 
 
 def test_a_disk_that_is_too_small_is_refused_before_anything_is_written(

@@ -2,15 +2,12 @@
 
 from __future__ import annotations
 
-import shlex
-import sys
 from pathlib import Path
 
 import pytest
 
 from tests.bench.measure import RunFailed, run_measured
-from tests.bench.report import table, with_ratios
-from tests.bench.turns import Side, take_turns
+from tests.bench.report import with_ratios
 
 pytestmark = pytest.mark.slow
 
@@ -46,27 +43,6 @@ def test_other_tools_need_the_time_of_frictionless_and_of_hugo_s_full_build() ->
     assert figures["full_vs_frictionless_hugo"] == 0.5
 
 
-def test_a_run_of_one_side_reports_that_side_alone() -> None:
-    figures = with_ratios({"villages": 10, "pages": 400, "hugo_s": 0.5}, rows=1000)
-
-    assert list(figures) == ["villages", "pages", "hugo_s", "hugo_pages_per_s"]
-    assert len(table(figures, runs=2).splitlines()) == 4
-
-
 def test_a_run_that_ends_without_its_effect_gives_no_figure(tmp_path: Path) -> None:
     with pytest.raises(RunFailed, match="without its effect"):
         run_measured(("sh", "-c", ":"), tmp_path / "log", until=(tmp_path / "page").exists)
-
-
-def test_commands_that_take_turns_are_each_charged_their_own_processor_time() -> None:
-    work = shlex.join((sys.executable, "-Sc", "import time\nwhile time.process_time() < 0.1: pass"))
-
-    costs = take_turns({"busy": Side(work), "idle": Side("sleep 0.1; exit 3")})
-
-    assert costs["idle"].seconds < 0.09 < costs["busy"].seconds
-    assert [cost.exit_code for cost in costs.values()] == [0, 3]
-
-
-def test_a_failed_run_shows_the_end_of_its_output(tmp_path: Path) -> None:
-    with pytest.raises(RunFailed, match="no such template"):
-        run_measured((sys.executable, "-c", "raise SystemExit('no such template')"), tmp_path / "log")

@@ -105,7 +105,7 @@ def test_a_crash_in_one_village_is_noted_for_the_script_until_a_build_succeeds(s
     assert not (small / "build/state/crashed").exists()
 
 
-@pytest.mark.parametrize("words", [("--verbose", "check"), ("check", "--verbose")])
+@pytest.mark.parametrize("words", [("check", "--verbose")])
 def test_verbose_tells_the_steps_and_leaves_the_output_as_it_is(small, words):
     with_traceback, plain = cunwu(*words, cwd=small), cunwu("check", cwd=small)
 

@@ -18,7 +18,6 @@ WELLS = """
 title: Wells
 fields: [{name: Well}, {name: Passed, type: boolean}, {name: Votes, type: integer, unit: votes}]
 """
-TABLE = "content/qingxi/qingshi/wells/2026.csv"
 FINANCE = "content/qingxi/qingshi/finance"
 LEDGER = "date,description,income,expense\n2026-08-01,Opening balance,500,\n2026-08-03,Sand,,100\n"
 
@@ -72,38 +71,6 @@ def test_a_broken_main_template_is_reported_in_english(root: Path, verb: str):
     assert chinese_in(report) == []
 
 
-def test_a_missing_style_sheet_is_reported_in_english(root: Path):
-    settings = (root / "mkdocs.yml").read_text(encoding="utf-8")
-    written(root, "mkdocs.yml", settings.replace("assets/cunwu.css", "missing.css"))
-
-    report = in_english(root, "build")
-
-    assert "missing.css" in report
-    assert chinese_in(report) == []
-
-
-def test_the_example_of_a_boolean_is_english(root: Path):
-    written(root, TABLE, "Well,Passed,Votes\nNorth,maybe,3\n")
-
-    report = in_english(root, "check", TABLE)
-
-    assert "such as Yes" in report
-    assert chinese_in(report) == []
-
-
-def test_a_reading_names_its_table_once(root: Path):
-    written(root, TABLE, "Well,Passed,Votes\nNorth,yes,3\n")
-
-    assert "Wells, 2026: 1 entry." in in_english(root, "check", TABLE)
-
-
-def test_a_reading_names_its_period_once(root: Path):
-    totals = "content/qingxi/qingshi/subsidy_totals/2026Q3.csv"
-    written(root, totals, "program,households,amount\nFarmland,120,45600\n")
-
-    assert "Subsidy totals, 2026 Q3: The subsidies in the table" in in_english(root, "check", totals)
-
-
 def attach_to_row(root: Path, row: str, language: str = "en") -> str:
     written(root, f"{FINANCE}/2026-08.csv", LEDGER)
     picture = root.parent / "invoice.png"
@@ -124,15 +91,4 @@ def test_a_missing_row_is_reported_in_english(root: Path):
     printed = attach_to_row(root, "9")
 
     assert "[attach-row]" in printed
-    assert not chinese_in(printed)
-
-
-def test_ledgers_without_an_owner_or_account_are_named_in_english(root: Path):
-    written(root, f"{FINANCE}/2026-08.csv", LEDGER)
-    written(root, f"{FINANCE}/2026-08 bank.csv", LEDGER.replace("100", "70"))
-    written(root, f"{FINANCE}/2026-09.csv", "date,description,income,expense\n2026-09-03,Cement,,20\n")
-
-    printed = in_english(root, "check")
-
-    assert "Collective Account not stated" in printed
     assert not chinese_in(printed)

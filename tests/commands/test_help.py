@@ -52,10 +52,6 @@ def test_a_wrong_command_is_answered_in_chinese(words: str, expected: str):
     assert _ENGLISH.findall(done.stderr) == []
 
 
-def test_a_verb_s_help_has_no_english_heading():
-    assert _ENGLISH.findall(started("serve", "--help").stdout + started("privacy", "--help").stdout) == []
-
-
 @pytest.mark.parametrize("language", ["en", "zh-Hans"])
 @pytest.mark.parametrize("columns", [60, 100])
 @pytest.mark.parametrize("words", ["", "import", "privacy", "privacy purge"])

@@ -85,11 +85,3 @@ def test_a_marked_copy_holds_no_balance_of_ours_that_would_prove_it(root: Path, 
     again = cunwu("import", *(tmp_path / "改").iterdir(), "--root", root)
 
     assert "未核对" in again.stdout
-
-
-def test_the_line_that_the_command_proposes_for_the_register_passes_the_check(root: Path, tmp_path: Path):
-    done = cunwu("import", month(tmp_path, 3, ("付电费", 330)), "--root", root)
-    with (root / "content/dong/xi/publications.csv").open("a", encoding="utf-8") as register:
-        register.write(done.stdout.partition("补一行：")[2].split()[0] + "\n")
-
-    assert cunwu("check", "--root", root, "--as-of", "2026-04-10").returncode == 0

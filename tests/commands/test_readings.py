@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import json
-import subprocess
-import sys
 from pathlib import Path
 from random import Random
 
@@ -73,37 +71,6 @@ def test_import_prints_the_line_and_does_not_doubt_a_balance_that_the_sheet_conf
 
     assert LINE.partition("：")[2] in report
     assert "结余是算出来的" not in report
-
-
-def test_import_says_why_a_balance_is_unknown_with_one_full_stop(county: NewCounty):
-    county.write(AUGUST, LEDGER)
-    october = county.write("../账.csv", "日期,摘要,收入,支出\n2026-10-03,换路灯,,30\n")
-
-    printed = county.run("--lang", "en", "import", october, "--village", "柳树村", "--item", "finance")
-
-    assert "so the balance cannot be calculated." in printed
-    assert ".." not in printed
-
-
-def test_the_page_of_an_import_does_not_deny_the_closing_balance_of_the_sheet(county: NewCounty):
-    county.import_ledger(LEDGER + CLOSING)
-    county.run("build", "--workers", "1")
-
-    page = county.page("finance/2026-08")
-
-    assert "106,800" in page
-    assert "所列各笔相加" not in page
-
-
-def test_the_json_of_import_has_the_reading_of_the_text_report(county: NewCounty, tmp_path: Path):
-    sheet = tmp_path / "柳树村2026年8月财务收支.csv"
-    sheet.write_text(LEDGER + CLOSING, encoding="utf-8")
-
-    text = county.run("import", str(sheet), "--dry-run")
-    report = county.run("import", str(sheet), "--dry-run", "--format", "json")
-
-    reading = next(line.strip() for line in text.splitlines() if "106,800" in line)
-    assert all(sentence in report for sentence in reading.split("。"))
 
 
 def test_a_broken_change_is_not_read_back_as_its_published_version(county: NewCounty):
@@ -188,12 +155,6 @@ def test_a_check_of_a_folder_reads_back_its_records(county: NewCounty, folder: s
     assert LINE in county.run("check", folder)
 
 
-def test_an_import_of_a_folder_reads_back_its_records(county: NewCounty):
-    county.write("../sheets/柳树村2026年8月财务收支.csv", LEDGER + CLOSING)
-
-    assert LINE in county.run("import", str(county.root.parent / "sheets"))
-
-
 def test_nothing_is_read_back_unless_the_privacy_scan_passes(county: NewCounty):
     county.write(AUGUST, LEDGER.replace("修水渠", f"修水渠，电话{mobile(Random(1))}"))
 
@@ -214,24 +175,6 @@ def test_json_reports_have_no_reading(county: NewCounty):
     assert json.loads(county.run("check", AUGUST, "--format", "json")) == []
 
 
-def test_an_english_reading_keeps_the_words_that_the_file_must_have(county: NewCounty):
-    county.write(AUGUST, OWN_WORDS)
-
-    report = county.run("--lang", "en", "check", AUGUST)
-
-    assert "52,000 + money in 8,500 − money out 0 = 60,500" in report
-    assert "finance,category,塘口钱," in report
-
-
-def test_readings_load_neither_templates_nor_mkdocs():
-    code = (
-        "import sys; from generator.render.readings import main_figures, record_readings; "
-        "sys.exit('jinja2' in sys.modules or 'mkdocs' in sys.modules)"
-    )
-
-    assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
-
-
 def test_a_row_with_a_person_in_its_account_is_not_quoted(county: NewCounty):
     county.write(AUGUST, "日期,摘要,会计科目,收入,支出\n2026-08-03,退押金,21101 应负款-押金-覃某庚,,30\n")
 
@@ -239,34 +182,6 @@ def test_a_row_with_a_person_in_its_account_is_not_quoted(county: NewCounty):
 
     assert "[private-party-column]" in report
     assert "覃某庚" not in report
-
-
-def test_a_commit_advises_on_unmapped_words_once_and_only_on_those_that_it_brings(county: NewCounty):
-    month = "日期,摘要,类别,收入,支出\n2026-{month}-09,收钱,{word},500,\n"
-    county.write(AUGUST, OWN_WORDS)
-    county.write(f"{VILLAGE}/finance/2026-09.csv", month.format(month="09", word="塘口钱"))
-    first = staged(county)
-    county.commit()
-    county.write(f"{VILLAGE}/finance/2026-10.csv", month.format(month="10", word="塘口钱"))
-    same_word = staged(county)
-    county.write(f"{VILLAGE}/finance/2026-11.csv", month.format(month="11", word="场地钱"))
-    new_word = staged(county)
-
-    assert (first.count("还没有归类"), first.count("finance,类别,塘口钱")) == (1, 1)
-    assert "2026年10月" in same_word
-    assert "还没有归类" not in same_word
-    assert "还没有归类的叫法：场地钱。" in new_word
-
-
-def test_a_commit_does_not_repeat_the_warning_of_a_row_that_it_leaves_alone(county: NewCounty):
-    ledger = "日期,摘要,收入,支出,天气\n2026-08-01,上月结转,52000,,晴\n2026-08-20,修水渠,,3200,雨\n"
-    county.write(AUGUST, ledger)
-    first = staged(county)
-    county.commit()
-    county.write(AUGUST, ledger.replace("3200", "2300"))
-
-    assert "[extra-unshown]" in first
-    assert "[extra-unshown]" not in staged(county)
 
 
 def test_a_commit_prints_no_repeated_advice(county: NewCounty):

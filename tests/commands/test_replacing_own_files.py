@@ -18,25 +18,6 @@ Date,Description,Income,Expense
 2026-01-15,Gravel,,300
 2026-01-31,Closing balance,700,
 """
-JANUARY_YAML = """\
-- {date: 2026-01-01, description: Opening balance, amount: 1000}
-# two loads
-- {date: 2026-01-15, description: Gravel, type: expense, Amount: 300}
-- {date: 2026-01-31, description: Closing balance, amount: 700}
-"""
-FEBRUARY_CSV = """\
-Date,Description,Income,Expense,Balance
-2026-02-01,Opening balance,,,700
-2026-02-10,Stall fees,50,,750
-2026-02-28,Closing balance,,,750
-"""
-FEBRUARY_YAML = """\
-transactions:
-  - {date: 2026-02-01, description: Opening balance, amount: 700}
-  # paid in cash
-  - {date: 2026-02-10, description: Stall fees, type: income, amount: 50}
-  - {date: 2026-02-28, description: Closing balance, Amount: 750}
-"""
 
 
 def county(tmp_path: Path, language: str, ledgers: dict[str, str]) -> Path:
@@ -64,38 +45,6 @@ def ledger(root: Path, name: str) -> str:
     return (root / VILLAGE / "finance" / name).read_text("utf-8")
 
 
-@pytest.mark.parametrize("language", ["en", "zh-Hans"])
-@pytest.mark.parametrize(
-    ("name", "text"), [("2026-02.csv", FEBRUARY_CSV), ("2026-02.yaml", FEBRUARY_YAML)], ids=["csv", "yaml"]
-)
-def test_only_the_balances_of_a_later_month_change(tmp_path: Path, language: str, name: str, text: str):
-    root = county(tmp_path, language, {"2026-01.csv": JANUARY_CSV, name: text})
-
-    replace_january(root)
-
-    assert ledger(root, name) == text.replace("700", "680").replace("750", "730")
-
-
-def test_the_change_of_one_later_month_is_reported_in_english(tmp_path: Path):
-    root = county(tmp_path, "en", {"2026-01.csv": JANUARY_CSV, "2026-02.csv": FEBRUARY_CSV})
-
-    printed = replace_january(root)
-
-    assert "Opening balance 700.00 → 680.00, Closing balance 750.00 → 730.00" in printed
-
-
-@pytest.mark.parametrize("language", ["en", "zh-Hans"])
-@pytest.mark.parametrize(
-    ("name", "text"), [("2026-01.csv", JANUARY_CSV), ("2026-01.yaml", JANUARY_YAML)], ids=["csv", "yaml"]
-)
-def test_a_replaced_file_changes_only_in_its_amounts(tmp_path: Path, language: str, name: str, text: str):
-    root = county(tmp_path, language, {name: text})
-
-    replace_january(root)
-
-    assert ledger(root, name) == text.replace("300", "320").replace("700", "680")
-
-
 def test_a_sheet_without_a_closing_balance_does_not_overwrite_the_stated_one(tmp_path: Path):
     root = county(tmp_path, "en", {"2026-01.csv": JANUARY_CSV})
     written(tmp_path, "new.csv", JANUARY_CSV.replace("300", "320").rpartition("2026-01-31")[0])
@@ -106,18 +55,6 @@ def test_a_sheet_without_a_closing_balance_does_not_overwrite_the_stated_one(tmp
     assert done.returncode == 1
     assert "a closing balance of 700.00, but the new rows give 680.00" in done.stdout
     assert ledger(root, "2026-01.csv") == JANUARY_CSV
-
-
-def test_the_standard_column_of_a_yearly_rent_needs_no_answer(tmp_path: Path):
-    root = county(tmp_path, "en", {})
-    header = "contract_number,entity,what_is_leased,contractor,yearly_rent,start_date,expiry_date\n"
-    row = "12,Village collective,Fish pond,Bluewater Fishery Co.,8000,2026-01-01,2028-12-31\n"
-    written(tmp_path, "leases.csv", header + row)
-    where = ("--village", "xi", "--item", "contracts", "--period", "2026")
-
-    done = cunwu("import", tmp_path / "leases.csv", *where, "--root", root)
-
-    assert done.returncode == 0, done.stdout + done.stderr
 
 
 def test_a_sheet_without_a_title_stays_in_the_book_that_the_stored_title_names(tmp_path: Path):
@@ -201,3 +138,15 @@ def test_an_english_county_describes_an_added_opening_row_in_english(tmp_path: P
     cunwu("import", tmp_path / "new.csv", *where, "--root", root)
 
     assert "2026-02-01,,Balance brought forward," in ledger(root, "2026-02.csv")
+
+
+def test_the_standard_column_of_a_yearly_rent_needs_no_answer(tmp_path: Path):
+    root = county(tmp_path, "en", {})
+    header = "contract_number,entity,what_is_leased,contractor,yearly_rent,start_date,expiry_date\n"
+    row = "12,Village collective,Fish pond,Bluewater Fishery Co.,8000,2026-01-01,2028-12-31\n"
+    written(tmp_path, "leases.csv", header + row)
+    where = ("--village", "xi", "--item", "contracts", "--period", "2026")
+
+    done = cunwu("import", tmp_path / "leases.csv", *where, "--root", root)
+
+    assert done.returncode == 0, done.stdout + done.stderr

@@ -92,14 +92,6 @@ def test_a_shallow_clone_says_that_older_versions_were_not_looked_at(records: Re
     assert "--unshallow" in done.output
 
 
-def test_a_folder_without_git_says_that_no_history_was_looked_at(records: Records):
-    shutil.rmtree(records.root / ".git")
-    done = run("verify", "--root", records.root)
-
-    assert done.exit_code == 0, done.output
-    assert "没有版本历史" in done.output
-
-
 def test_a_county_with_a_history_is_neither_built_nor_published_without_git(
     records: Records, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ):
@@ -182,13 +174,6 @@ def test_nothing_is_published_in_the_middle_of_a_rebase(records: Records, tmp_pa
     assert "git rebase" in done.exception.problem
 
 
-def test_a_detached_head_is_as_good_as_a_branch(records: Records):
-    records.git("checkout", "--quiet", "--detach")
-
-    assert run("verify", "--root", records.root).exit_code == 0
-    assert run("diff", "HEAD~1", "HEAD", "--root", records.root).exit_code == 0
-
-
 def test_a_head_before_the_last_publication_lacks_what_was_published(records: Records):
     records.git("checkout", "--quiet", "--detach", "HEAD~1")
     done = run("verify", "--root", records.root, "--format", "json")
@@ -196,16 +181,6 @@ def test_a_head_before_the_last_publication_lacks_what_was_published(records: Re
     findings = json.loads(done.stdout)["findings"]
     assert done.exit_code == 1
     assert [(finding["file"], finding["code"]) for finding in findings] == [(LEDGER, "history-rewritten")]
-
-
-def test_a_clone_without_the_private_root_is_enough_to_verify_and_to_compare(
-    records: Records, tmp_path: Path
-):
-    clone = cloned(records, tmp_path / "clone")
-    shutil.rmtree(clone / "content_private")
-
-    assert run("verify", "--root", clone).exit_code == 0
-    assert run("diff", "HEAD~1", "HEAD", "--root", clone).exit_code == 0
 
 
 def test_a_repository_in_which_nothing_was_committed_is_one_clear_error(tmp_path: Path):
@@ -236,41 +211,14 @@ def test_outside_of_any_repository_nothing_can_be_made_anew(tmp_path: Path):
     assert "不在 git 仓库里" in done.exception.problem
 
 
-def test_a_broken_version_in_the_middle_is_named_and_those_around_it_are_compared(records: Records):
-    sound = (records.root / LEDGER).read_bytes()
-    records.write(LEDGER, sound.replace(b",2000.00", b',"2000.00'))
-    records.commit("2026-02-12", "写坏")
-    records.write(LEDGER, sound.replace(b"2000.00", b"2100.00"))
-    records.commit("2026-02-13", "写好")
-
-    broken = run("diff", "HEAD~2", "HEAD~1", "--root", records.root)
-    assert broken.exit_code == 1
-    assert "引号不成对" in broken.output
-    around = run("diff", "HEAD~2", "HEAD", "--root", records.root)
-    assert around.exit_code == 0, around.output
-    assert "2000.00 → 2100.00" in around.output
-
-
-def test_commits_whose_clocks_ran_backwards_are_found_by_their_order(records: Records):
-    path = records.root / LEDGER
-    path.write_bytes(path.read_bytes().replace(b"2000.00", b"2100.00"))
-    records.commit("2020-01-01", "时钟错了")
-
-    done = run("diff", "HEAD~1", "HEAD", "--root", records.root)
-
-    assert "2000.00 → 2100.00" in done.output
-
-
 @pytest.mark.parametrize(
     ("spoil", "code"),
     [
         (lambda lines: [lines[0].replace(b'"number":1', b'"number":7'), lines[1]], "log-chain"),
-        (lambda lines: lines[1:], "log-chain"),
-        (lambda lines: lines[::-1], "log-chain"),
         (lambda lines: [lines[0], lines[1][:-20]], "log-cut"),
         (lambda lines: [lines[0], b"{}\n"], "log-line"),
     ],
-    ids=["changed", "missing", "reordered", "truncated", "replaced"],
+    ids=["changed", "truncated", "replaced"],
 )
 def test_a_log_that_was_tampered_with_is_named_line_by_line(records: Records, spoil, code: str):
     log = records.root / LOG

@@ -11,25 +11,21 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize(
-    "verb",
+    ("modules", "heavy"),
     [
-        "commands.county.check",
-        "check.reports.county_check",
-        "commands.county.items",
-        "commands.clerk.import_sheets",
+        (("check.reports.county_check", "commands.county.items", "commands.clerk.import_sheets"), {"mkdocs"}),
+        (
+            ("commands.auditor.verify", "commands.clerk.sync_county", "commands.county.check"),
+            {"mkdocs", "jinja2", "generator.check.registry", "generator.importer"},
+        ),
     ],
+    ids=["commands without pages", "commands of a push"],
 )
-def test_a_verb_that_prints_no_page_does_not_load_mkdocs(verb: str):
-    code = f"import sys, generator.{verb}; print('mkdocs' in sys.modules)"
-    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
+def test_commands_start_without_heavy_imports(modules: tuple[str, ...], heavy: set[str]):
+    imports = "".join(f"import generator.{module}\n" for module in modules)
 
-    assert done.stdout.strip() == "False"
+    loaded = subprocess.check_output(
+        [sys.executable, "-c", f"{imports}import sys; print(*sys.modules)"], text=True
+    )
 
-
-@pytest.mark.parametrize("verb", ["auditor.verify", "clerk.sync_county", "county.check"])
-def test_the_commands_of_a_push_start_without_heavy_imports(verb: str):
-    code = f"import sys, generator.commands.{verb}; print(*sys.modules)"
-    done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
-
-    heavy = {"jinja2", "generator.check.registry", "generator.importer"}
-    assert heavy & set(done.stdout.split()) == set()
+    assert heavy & set(loaded.split()) == set()

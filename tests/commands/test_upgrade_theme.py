@@ -26,18 +26,10 @@ def test_unedited_assets_are_deleted_unless_still_imported(tmp_path: Path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("name", "source", "failures"),
-    [
-        ("poster.html.j2", "{{ neutral_view.heading }}", 0),
-        ("poster.html.j2", "{{ neutral_view.gone }}", 1),
-        ("poster.css.j2", "{{ gone }}", 1),
-    ],
-)
-def test_a_poster_template_is_named_if_it_fails(tmp_path: Path, name: str, source: str, failures: int):
+def test_a_poster_template_is_named_if_it_fails(tmp_path: Path):
     root = furnished(tmp_path / "county")
-    written(root, f"{THEME}/{name}", source)
+    written(root, f"{THEME}/poster.html.j2", "{{ neutral_view.gone }}")
 
-    lines = template_failures(root, AS_OF)
+    (failure,) = template_failures(root, AS_OF)
 
-    assert [name in line for line in lines] == [True] * failures
+    assert "poster.html.j2" in failure

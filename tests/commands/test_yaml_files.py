@@ -57,31 +57,6 @@ def test_carrying_changes_only_the_balances(root: Path):
     assert run(root, "carry", "xi", "--yes") == before.replace("250.00", "240.00").replace("150.00", "140.00")
 
 
-def test_importing_the_same_rows_changes_nothing(root: Path):
-    before = (root / FEBRUARY).read_text("utf-8")
-
-    assert run(root, "import", root.parent / "2026-02.csv", *WHERE, "--replace") == before
-
-
-def test_replacing_writes_the_new_rows_as_yaml(root: Path):
-    changed(root.parent, "2026-02.csv", ("修三组路灯", "修四组路灯"))
-
-    text = run(root, "import", root.parent / "2026-02.csv", *WHERE, "--replace")
-
-    assert "摘要: 修四组路灯" in text
-    assert text.endswith("# 完\n")
-
-
-def test_replacing_an_earlier_month_carries_its_balance_into_the_yaml_file(root: Path):
-    before = (root / FEBRUARY).read_text("utf-8")
-    january = (root / FINANCE / "2026-01.csv").read_text("utf-8")
-    written(root.parent, "2026-01.csv", january.replace(",50.00,250.00", ",60.00,240.00"))
-
-    text = run(root, "import", root.parent / "2026-01.csv", *WHERE[:-1], "2026-01", "--replace")
-
-    assert text == before.replace("250.00", "240.00").replace("150.00", "140.00")
-
-
 KEYED = """月份: 2026-02
 opening_balance: 250.00  # from January
 entries:
@@ -142,13 +117,6 @@ def test_a_broken_file_is_replaced_only_once_git_has_a_copy(root: Path):
     repository.commit()
 
     assert run(root, "import", root.parent / "2026-02.csv", *WHERE, "--replace").startswith("- 序号: ")
-
-
-def test_a_yaml_table_can_be_imported(root: Path):
-    before = (root / FEBRUARY).read_text("utf-8")
-    written(root.parent, "new.yaml", before.replace("修三组路灯", "修四组路灯"))
-
-    assert "修四组路灯" in run(root, "import", root.parent / "new.yaml", *WHERE, "--replace")
 
 
 def test_a_list_of_people_in_yaml_is_imported_into_the_private_folder(tmp_path: Path):

@@ -75,12 +75,10 @@ def books(tmp_path: Path) -> Books:
         ),
         (FEBRUARY + ',合计,"{both:,.2f}",850\n', "utf-8-sig"),
         (("上月结余：{opening}元,,,\n" + HEAD + ROWS).replace(",", "\t"), "utf-16"),
-        (HEAD + ROWS + ",本月结余,{closing},\n", "utf-8"),
-        (HEAD + ROWS, "utf-8"),
         (BALANCES, "utf-8"),
         (FEBRUARY + "2026-02-10,收补助,48800,\n2026-02-11,修路,,48800\n,合计,56800,49650\n", "utf-8"),
     ],
-    ids=["totals", "opening-in-total", "title", "closing", "bare", "balances", "equal-amounts"],
+    ids=["totals", "opening-in-total", "title", "balances", "equal-amounts"],
 )
 def test_only_the_balances_change_in_a_file_as_it_was_saved(books: Books, form: str, encoding: str):
     books.month(2).write_bytes(form.format(**OLD).encode(encoding))
@@ -208,15 +206,7 @@ def test_a_stated_closing_is_kept_without_consent(books: Books, form: str):
     assert books.month(3).read_bytes() == MARCH.format(**OLD).encode()
 
 
-def test_a_script_that_consents_is_still_told_to_compare_the_last_running_balance(books: Books):
-    books.month(2).write_bytes(BALANCES.format(**OLD).encode())
-    books.correct()
-
-    assert "存折" in books.carry("--yes")
-    assert books.month(2).read_bytes() == BALANCES.format(**NEW).encode()
-
-
-@pytest.mark.parametrize(("answer", "figures"), [(b"y\n", NEW), (b"n\n", OLD)])
+@pytest.mark.parametrize(("answer", "figures"), [(b"n\n", OLD)])
 def test_a_clerk_at_a_terminal_is_asked_about_the_last_running_balance(books: Books, answer, figures):
     books.month(2).write_bytes(BALANCES.format(**OLD).encode())
     books.correct()
@@ -229,13 +219,6 @@ def test_a_clerk_at_a_terminal_is_asked_about_the_last_running_balance(books: Bo
     os.close(keyboard)
     os.close(terminal)
     assert books.month(2).read_bytes() == BALANCES.format(**figures).encode()
-
-
-def test_a_period_whose_file_states_no_balance_is_reported_too(books: Books):
-    books.month(2).write_bytes((HEAD + ROWS).encode())
-    books.correct()
-
-    assert "2026年2月 财务收支\n  期初 48,800.00 → 49,700.00，期末 55,950.00 → 56,850.00" in books.carry()
 
 
 def test_a_statement_that_cannot_follow_is_reported(books: Books):

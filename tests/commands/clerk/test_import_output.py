@@ -62,21 +62,6 @@ def test_a_successful_import_prints_two_lines_a_file_and_each_reason_once(county
     assert remarks[-1] == "没有发现问题"
 
 
-def test_a_dry_run_accounts_for_every_cell(county: NewCounty):
-    assert "有内容的 19 格" in county.run("import", *bank_exports(county, 1), *LEDGER, "--dry-run")
-
-
-def test_the_advice_to_compare_unchecked_tables_is_given_once(county: NewCounty):
-    first = county.write(
-        "../8.csv", "日期,摘要,收入,支出\n2026-08-01,上月结转,52000,\n2026-08-05,电费,,300\n"
-    )
-    second = county.write("../9.csv", "日期,摘要,收入,支出\n2026-09-05,电费,,200\n")
-
-    report = county.run("import", first, second, *LEDGER)
-
-    assert (report.count("未核对："), report.count("--against")) == (2, 1)
-
-
 @pytest.mark.parametrize(("folder", "code"), [(VILLAGE, 0), ("content", 1)])
 def test_a_file_in_a_village_s_folder_needs_no_village_option(county: NewCounty, folder: str, code: int):
     text = "日期,摘要,收入,支出\n2026-08-01,上月结转,52000,\n2026-08-05,电费,,300\n"

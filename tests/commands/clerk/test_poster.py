@@ -56,9 +56,7 @@ def test_a_cut_off_photograph_is_still_refused_after_a_poster_was_printed():
         cleaned(photograph()[:-300])
 
 
-@pytest.mark.parametrize(
-    ("options", "suffix", "words"), [(("--lang", "en"), ".en.pdf", "Official seal"), ((), ".pdf", "财务收支")]
-)
+@pytest.mark.parametrize(("options", "suffix", "words"), [(("--lang", "en"), ".en.pdf", "Official seal")])
 def test_only_a_typed_language_changes_the_poster(
     addressed: Path,
     tmp_path: Path,

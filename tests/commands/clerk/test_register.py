@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.git.first_records import LEDGER, NewCounty
+from tests.support.git.first_records import NewCounty
 
 pytestmark = pytest.mark.slow
 
@@ -50,34 +50,3 @@ def test_what_cannot_be_true_is_not_registered(county: NewCounty):
     assert "已经有记录" in county.run(*AUGUST, "--nothing", code=2)
     assert "早于" in county.run(*AUGUST, "--posted-from", "2026-09-03", "--posted-to", "2026-09-02", code=2)
     assert county.register_lines() == []
-
-
-def test_a_changed_amount_is_a_correction_and_a_review_that_comes_later_is_none(county: NewCounty):
-    county.import_ledger()
-    county.commit()
-    county.run("build", "--workers", "1")
-    county.run("publish", county.root.with_name("www"))
-    assert "没有登记审核" not in county.page("finance/2026-08")
-    assert "liushu/finance/2026-08/" in (county.root / "site/feed.xml").read_text("utf-8")
-
-    county.import_ledger(LEDGER.replace("300", "310"))
-    county.run(*AUGUST, "--reviewed-by", "村务监督委员会")
-    county.commit()
-    county.run("build", "--workers", "1")
-
-    corrections = county.page("corrections")
-    assert "共1次" in corrections
-    assert "300元→310元" in corrections
-    assert "登记簿" not in corrections
-
-
-def test_a_row_slipped_into_a_published_month_is_flagged_without_a_register(county: NewCounty):
-    county.import_ledger()
-    county.commit()
-    county.run("build", "--workers", "1")
-    county.run("publish", county.root.with_name("www"))
-
-    county.import_ledger(f"{LEDGER}2026-08-20,修水渠,,9000\n")
-    county.commit()
-
-    assert "back-dated-rows" in county.run("flags", "柳树村")

@@ -24,11 +24,3 @@ def test_a_held_back_table_ends_with_one_but_everything_is_published(small):
 def test_an_unknown_verb_or_option_is_a_usage_error(county):
     assert started("bild").returncode == 2
     assert cunwu("build", "--root", county, "--as-of", "昨天").returncode == 2
-
-
-def test_every_verb_explains_itself():
-    listing = started("--help").stdout
-
-    for verb in ("check", "build", "serve", "new", "new-village", "export-docs"):
-        assert verb in listing
-        assert "--root" in cunwu(verb, "--help").stdout

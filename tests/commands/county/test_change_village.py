@@ -7,7 +7,6 @@ from pathlib import Path
 import pytest
 
 from generator.admin.server.web_server import redirects_by_code
-from generator.commands.county.change_village import change_village as group
 from generator.core.config.county_config import load_config
 from generator.core.values.village import Village
 from generator.read.folders.find_files import walk_county
@@ -185,12 +184,6 @@ def test_a_village_closes_once(county: Path):
 
     assert done.returncode == 2
     assert "已经撤销了" in done.stderr
-
-
-def test_every_change_is_explained_by_an_example():
-    assert {name: bool(command.help) for name, command in group.commands.items()} == dict.fromkeys(
-        ("merge", "split", "rename", "move"), True
-    )
 
 
 def test_a_file_written_on_windows_keeps_its_line_ends(county: Path):

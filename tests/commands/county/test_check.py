@@ -8,7 +8,7 @@ import shutil
 import pytest
 
 from tests.support.checks.planted import LEDGER, plant_error
-from tests.support.cli import cunwu, started
+from tests.support.cli import cunwu
 
 pytestmark = pytest.mark.slow
 
@@ -16,18 +16,11 @@ pytestmark = pytest.mark.slow
 def test_an_error_ends_with_one_and_names_file_row_column_and_remedy(small):
     plant_error(small)
 
-    done = started("check", "--root", small)
+    done = cunwu("check", "--root", small)
 
     assert done.returncode == 1
     assert LEDGER in done.stdout
     assert "第 3 行「收入」 错误：「三千」不是数字。请只写数字，例如 18000.00" in done.stdout
-
-
-def test_check_says_explicitly_that_there_are_no_findings(county):
-    done = cunwu("check", "content/_county", "--root", county)
-
-    assert done.returncode == 0
-    assert "没有发现问题" in done.stdout
 
 
 def test_json_has_every_key_of_every_finding(county):

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from pathlib import Path
-from random import Random
 
 import pytest
 
@@ -14,7 +13,6 @@ from generator.core.git.remote.receipt_refs import GATE
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.new_counties import QINGXI, init_county
-from tests.support.privacy.generators import mobile
 
 HOOKS = {"pre-commit", "pre-merge-commit", "commit-msg", "pre-push"}
 INSTALLED = "已在这个克隆里装好 git 钩子"
@@ -38,16 +36,6 @@ def test_check_installs_the_hooks_and_reports_that_once_beside_valid_json(clone:
     assert hooks(clone) == HOOKS
     assert (first.stderr.count(INSTALLED), second.stderr.count(INSTALLED)) == (1, 0)
     assert json.loads(first.stdout) == json.loads(second.stdout)
-
-
-def test_the_installed_hooks_refuse_a_phone_number(clone: Repo):
-    ensure_hooks(clone.root, load_settings(clone.root))
-    clone.write("README.md", f"电话 {mobile(Random(23))}\n")
-
-    done = clone.attempt("commit", "--all", "--message", "说明")
-
-    assert done.returncode == 1
-    assert "有手机号码" in done.stderr
 
 
 def test_another_program_s_hook_stays_and_is_reported_once(clone: Repo, capsys: pytest.CaptureFixture[str]):

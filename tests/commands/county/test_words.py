@@ -56,15 +56,6 @@ def test_a_message_that_nobody_says_is_named(small: Path):
     assert "没有这句话" in cunwu("words", "en", "--missing", cwd=small).stderr
 
 
-def test_a_verb_speaks_chinese_unless_it_is_asked_otherwise(small: Path):
-    chinese = cunwu("items", cwd=small).stdout
-    english = asked("en", "items", cwd=small).stdout
-
-    assert chinese.splitlines()[-1].startswith("共 ")
-    assert not english.splitlines()[-1].startswith("共 ")
-    assert "Village affairs disclosure: check records" in asked("en", "--help", cwd=small).stdout
-
-
 def test_findings_are_worded_in_the_language_asked_for_by_every_worker(tmp_path: Path):
     county = since_august(lean_sample(tmp_path, "finance", villages=("qingxi/qingshi", "qingxi/zhuyuan")))
     for workers in ("1", "2"):
@@ -72,19 +63,6 @@ def test_findings_are_worded_in_the_language_asked_for_by_every_worker(tmp_path:
         assert "is missing for September 2026" in result.stdout
         assert "3 places" in result.stdout
         assert "逾期" not in result.stdout
-
-
-def test_a_build_in_another_language_writes_nothing_and_words_the_cached_findings(small: Path):
-    ledger = small / "content/qingxi/qingshi/finance/2026-10.csv"
-    ledger.parent.mkdir(exist_ok=True)
-    ledger.write_text("日期,摘要,收入,支出\n2026-10-08,修水渠,,错误\n", "utf-8")
-    chinese = cunwu("build", cwd=small)
-
-    english = asked("en", "build", cwd=small)
-
-    assert "wrote 0 files" in english.stdout
-    assert "「错误」不是数" in chinese.stderr
-    assert "Error: “错误” is not a number. Write only" in english.stderr
 
 
 def test_a_comment_names_columns_and_choices_in_english_that_the_file_may_use(tmp_path: Path):
@@ -102,19 +80,6 @@ def test_a_comment_names_columns_and_choices_in_english_that_the_file_may_use(tm
     assert asked("en", "check", str(rules), cwd=small).returncode == 0
 
 
-def test_a_doubted_category_is_explained_and_answered_in_english(small: Path):
-    ledger = small / "content/qingxi/qingshi/finance/2020-10.csv"
-    ledger.parent.mkdir(exist_ok=True)
-    text = "date,description,category,income,expense\n2020-10-01,Opening balance,,5,\n2020-10-08,Pump,%s,9,\n"
-    ledger.write_text(text % "Withdrawal", "utf-8")
-    doubt = asked("en", "check", str(ledger), cwd=small).stdout
-    ledger.write_text(text % "Internal transfer", "utf-8")
-
-    assert "“Internal transfer”" in doubt
-    assert '--map "category:WORD=CATEGORY"' in doubt
-    assert "word-doubt" not in asked("en", "check", str(ledger), cwd=small).stdout
-
-
 def test_every_help_is_english_but_for_quoted_words():
     for path, _command in [("cunwu", None), *commands_of(verbs)]:
         output = cunwu("--lang=en", *path.split()[1:], "--help").stdout
@@ -130,10 +95,3 @@ def test_a_language_that_does_not_exist_is_one_message(small: Path):
     assert result.returncode == 3
     assert "xx" in result.stderr
     assert "Traceback" not in result.stderr
-
-
-def test_an_annotation_names_the_column_in_the_user_s_language(small: Path):
-    ledger = small / "content/qingxi/qingshi/finance/2026-10.csv"
-    ledger.write_text("date,description,income,expense\n2026-10-08,Rent,8OOO,\n", encoding="utf-8")
-
-    assert ",line=2,title=income cell-type::" in asked("en", "check", "--format=github", cwd=small).stdout

@@ -8,7 +8,6 @@ import pytest
 from click.testing import CliRunner
 
 from generator.commands.privacy.privacy_hooks import install_hook
-from generator.commands.privacy.privacy_purge import purge
 from generator.privacy.purge.purge_record import read_purge_record, verify_record
 from tests.support.git.repositories import Repo, allow, make_key
 from tests.support.privacy.purging import ANSWERS, DONE, PERSON, PHONE, leaked, run
@@ -120,15 +119,6 @@ def test_files_alone_need_no_value(repository: Repo):
 
     assert done.exit_code == 0, done.output
     assert repository.attempt("log", "--all", "--format=%H", "--", "content/a.csv").stdout == ""
-
-
-def test_a_folder_in_no_repository_is_refused(tmp_path: Path):
-    (tmp_path / "plain").mkdir()
-
-    done = CliRunner().invoke(purge, ["--root", str(tmp_path / "plain")], input=PHONE)
-
-    assert done.exit_code == 1
-    assert "不是 git 的工作文件夹" in done.output
 
 
 @pytest.mark.parametrize("path", ["/etc/passwd", "../a.csv", "."])

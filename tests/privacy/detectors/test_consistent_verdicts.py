@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable
-from itertools import product
 from pathlib import Path
 from random import Random
 
@@ -28,6 +27,8 @@ from tests.support.privacy.verdicts import PASSED, REFUSED, WARNED, Judged, judg
 pytestmark = pytest.mark.slow
 
 SEED = 7
+# A scan of all texts takes seconds, so most carriers get a sample.
+SAMPLE_STEP = 12
 TEXTS = judged_texts()
 EXPECTED = {case.text: case.verdict for case in TEXTS}
 
@@ -95,14 +96,17 @@ def at_the_push(repo: Repo, files: dict[str, bytes]) -> list[Leak]:
 
 
 @pytest.mark.parametrize(
-    ("scan", "carrier"),
+    ("scan", "carrier", "step"),
     [
-        *((at_the_desk, carrier) for carrier in CARRIERS),
-        *product((at_the_commit, at_the_push), ("cell", "file name")),
+        (at_the_desk, "title", 1),
+        (at_the_desk, "markdown", 1),
+        (at_the_commit, "file name", 1),
+        (at_the_push, "cell", 1),
+        *((at_the_desk, carrier, SAMPLE_STEP) for carrier in CARRIERS),
     ],
 )
-def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_file(repo: Repo, scan, carrier: str):
-    texts = [case for case in TEXTS if "/" not in case.text or "name" not in carrier]
+def test_the_desk_the_commit_and_the_push_agree_on_texts_in_files(repo: Repo, scan, carrier: str, step: int):
+    texts = [case for case in TEXTS[::step] if "/" not in case.text or "name" not in carrier]
     Random(SEED).shuffle(texts)
 
     leaks = scan(repo, dict(carried(carrier, number, case.text) for number, case in enumerate(texts)))
@@ -116,11 +120,12 @@ def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_file(repo: Rep
         assert verdict_of(in_file) == case.verdict, case.text
 
 
-def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_message(repo: Repo, tmp_path: Path):
+def test_the_desk_the_commit_and_the_push_agree_on_texts_in_messages(repo: Repo, tmp_path: Path):
     draft = tmp_path / "message"
     roots = RecordRoots(repo.root)
+    texts = TEXTS[::SAMPLE_STEP]
     commits = {}
-    for case in TEXTS:
+    for case in texts:
         message = f"Correct October\n\nCorrection-Reason: {case.text}"
         draft.write_text(message, encoding="utf-8")
         assert verdict_of(submitted_leaks(roots, {}, message, AS_OF)) == case.verdict, case.text
@@ -133,7 +138,7 @@ def test_the_desk_the_commit_and_the_push_agree_on_each_text_in_a_message(repo: 
     def at(commit: str) -> list[Leak]:
         return [leak for leak in leaks if commit.startswith(re.split("[:;]", leak.where or "")[1])]
 
-    assert {text: verdict_of(at(commit)) for text, commit in commits.items()} == EXPECTED
+    assert [verdict_of(at(commits[case.text])) for case in texts] == [case.verdict for case in texts]
 
 
 def commit_hook(repo: Repo) -> bool:

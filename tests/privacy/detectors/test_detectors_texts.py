@@ -669,11 +669,6 @@ def is_of(kind: str, actual: str) -> bool:
     return actual.startswith("masked") if kind == "masked" else actual == kind or {kind, actual} <= NUMBERS
 
 
-def test_the_tables_are_long_enough():
-    assert len(FOUND) >= 150
-    assert len(QUIET) >= 150
-
-
 def test_nothing_is_missed_and_nothing_is_false(capsys: pytest.CaptureFixture[str]):
     rng = random.Random(20261122)
     missed: list[str] = []

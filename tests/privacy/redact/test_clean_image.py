@@ -84,6 +84,7 @@ def test_a_small_picture_is_not_blown_up():
     assert opened(clean_image(photograph(120, 80))).size == (120, 80)
 
 
+@pytest.mark.slow
 def test_a_noisy_photograph_stays_below_200_kb():
     noise = Image.effect_noise((3000, 4000), 40).convert("RGB")
 

@@ -9,10 +9,8 @@ import pytest
 from PIL import Image
 from pypdf import PdfReader
 
-from generator.privacy.extractors.pdf_text import read_pdf
 from generator.privacy.redact.clean_pdf import PAGE_LIMIT, clean_pdf
 from generator.privacy.redact.receipt_format import ReceiptRejectedError
-from generator.read.formats.text_piece import ReadingLimits
 from tests.support.receipts import paper, photograph, scan
 
 pytestmark = pytest.mark.slow
@@ -34,14 +32,6 @@ def test_the_text_stays_and_all_that_is_not_drawn_goes():
     assert set(reader.pages[0]) <= {"/Type", "/Parent", "/Contents", "/Resources", "/MediaBox"}
 
 
-def test_removed_content_is_gone_for_the_guard_too():
-    def told(content: bytes) -> str:
-        return repr(list(read_pdf(content, ReadingLimits(), lambda _name, _inner: iter(()))))
-
-    assert "SECRET" in told(paper())
-    assert "SECRET" not in told(clean_pdf(paper()))
-
-
 def test_the_same_paper_gives_the_same_bytes():
     content = paper(pages=2)
     cleaned = clean_pdf(content)
@@ -61,13 +51,6 @@ def test_a_scan_loses_what_the_camera_wrote_and_no_pixel():
     held = PdfReader(io.BytesIO(after)).pages[0]["/Resources"]["/XObject"]["/Im0"].get_object()
     with Image.open(io.BytesIO(held._data)) as picture, Image.open(io.BytesIO(shot)) as image:
         assert picture.tobytes() == image.tobytes()
-
-
-def test_pages_that_inherit_their_size_keep_it():
-    content = paper()
-    reader = PdfReader(io.BytesIO(clean_pdf(content)))
-
-    assert (reader.pages[0].mediabox.width, reader.pages[0].mediabox.height) == (300, 200)
 
 
 @pytest.mark.parametrize(

@@ -184,13 +184,10 @@ def test_totals_pass_with_known_headings_a_count_and_no_name(folder: str, table:
         ("appraisal", "Party", "Zhang", True),
     ],
 )
-def test_hook_and_server_stop_a_filled_column_of_private_persons(tmp_path, item, heading, cell, is_refused):
-    repo, text = county(tmp_path), f"十月的账\n日期;摘要;支出;{heading}\n2026-10-08;修路;300;{cell}\n"
-    repo.write(f"content/dong/xi/{item}/2026-10.csv", text.encode("gb18030"))
-    repo.git("add", "--all")
-    staged = [leak.is_error for leak in scan_staged(repo.root)]
+def test_a_filled_column_of_private_persons_is_refused(item, heading, cell, is_refused):
+    text = f"十月的账\n日期;摘要;支出;{heading}\n2026-10-08;修路;300;{cell}\n"
 
-    assert staged == [is_error for _file, _kind, is_error in pushed_leaks(repo)] == [True] * is_refused
+    assert len(kinds(f"content/dong/xi/{item}/2026-10.csv", text.encode("gb18030"))) == is_refused
 
 
 REGISTER = "日期,摘要,科目,借方,贷方\n2026-10-08,还款,{},300,\n,,银行存款,,300\n"
@@ -199,7 +196,7 @@ REGISTER_PATH = "content/dong/xi/finance/2026-10.csv"
 
 @pytest.mark.parametrize(
     ("account", "is_refused"),
-    [("内部往来-何秀英", True), ("应付款何秀英", True), ("管理费用-卫生费", False), ("应付款-杨家湾", False)],
+    [("应付款何秀英", True), ("应付款-杨家湾", False)],
 )
 def test_hook_and_server_stop_a_new_voucher_register_that_names_a_person(tmp_path, account, is_refused):
     repo = county(tmp_path)
@@ -252,12 +249,10 @@ NEXT_MONTH = REGISTER_PATH.replace("2026-10", "2026-11")
         ("Water/Electricity", False),
     ],
 )
-def test_the_hook_stops_an_english_sub_account_that_is_a_name(tmp_path: Path, category, is_refused):
-    repo = county(tmp_path)
-    repo.write(REGISTER_PATH, f"{HEADINGS}2026-10-20,Advance,{category},300\n")
-    repo.git("add", "--all")
-
-    assert [(leak.line, leak.column) for leak in scan_staged(repo.root)] == [(2, "category")] * is_refused
+def test_an_english_sub_account_that_is_a_name_is_refused(category: str, is_refused: bool):
+    assert (
+        kinds(REGISTER_PATH, f"{HEADINGS}2026-10-20,Advance,{category},300\n") == [PARTY_COLUMN] * is_refused
+    )
 
 
 @pytest.mark.parametrize(

@@ -30,9 +30,15 @@ def upgraded_county(release: str, tmp_path_factory: pytest.TempPathFactory) -> P
         repo = unpack_county(release, work)
         done = cunwu("upgrade", "--apply", repo.root)
         assert done.returncode == 0, done.stderr
+        (work / "upgrade.txt").write_text(done.stdout, "utf-8")
         publish(repo)
 
     return made_once(tmp_path_factory, f"upgraded-{release}", make) / "county"
+
+
+def upgrade_report(county: Path) -> str:
+    """Return what ``upgrade --apply`` printed for an upgraded county."""
+    return county.with_name("upgrade.txt").read_text("utf-8")
 
 
 def page(county: Path, address: str, village: str = "xi") -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import re
+from collections import defaultdict
 from html.parser import HTMLParser
 from urllib.parse import parse_qsl, unquote, urljoin, urlsplit
 
@@ -17,6 +18,7 @@ _READ_ATTRIBUTES = ("title", "alt", "placeholder", "label", "aria-label", "conte
 # The value of such an input is sent back, and nobody sees it.
 _UNSEEN_INPUTS = ("hidden", "checkbox", "radio")
 _PROGRAM_CODE = ("text/css", "text/javascript", "application/javascript")
+_PAGES_OF_A_ROUTE = 3
 
 
 class Screen(HTMLParser):
@@ -103,8 +105,8 @@ def _text_of(response: Response) -> str:
     return f"{name}\n{readable_text(request.path, content)}"
 
 
-def crawl(person: Clerk, *starts: str, seen: set[object], skip: str = "") -> None:
-    """Open ``starts``, and one page of each kind that they lead to, unless it is in ``seen``.
+def crawl(person: Clerk, *starts: str, seen: defaultdict[object, set[str]], skip: str = "") -> None:
+    """Open ``starts``, and a few pages of each route that they lead to; ``seen`` has the paths of each route.
 
     Addresses that match the pattern ``skip`` are left out, and so is the language switch.
     """
@@ -124,7 +126,8 @@ def crawl(person: Clerk, *starts: str, seen: set[object], skip: str = "") -> Non
             # A preview is a whole site, of which the desk shows the first page.
             if address.startswith("/preview/") or (skip and re.match(skip, target.path)):
                 continue
-            kind = (target.path, tuple(name for name, _value in parse_qsl(target.query)))
-            if kind not in seen:
-                seen.add(kind)
+            endpoint, _arguments = routes.match(target.path)
+            paths = seen[endpoint, tuple(name for name, _value in parse_qsl(target.query))]
+            if target.path not in paths and len(paths) < _PAGES_OF_A_ROUTE:
+                paths.add(target.path)
                 waiting.append(target._replace(fragment="").geturl())

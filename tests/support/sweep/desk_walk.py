@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import re
 import shutil
-from collections.abc import Iterator
+from collections import defaultdict
 from io import BytesIO
 from pathlib import Path
 
 from generator.desk.pages.background import start_warm_up
-from generator.desk.stores.table_location import document_items
-from tests.support.desk.accounts import PASSWORD, Desk, Person
+from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.desk.clerks import Clerk, Page, git, hand_in, work_of
 from tests.support.desk.documents import begun, filled
@@ -103,6 +102,7 @@ class DeskWalk:
         self.root = english_county(folder)
         self.desk = Desk(self.root, folder / "home")
         recorder.watch(self.desk.app)
+        self.opened: defaultdict[object, set[str]] = defaultdict(set)
         self.clerk = self.desk.person("clerk")
         self.reviewer = self.desk.person("supervisor")
         self.township = self.desk.person("township", "qingxi")
@@ -133,9 +133,9 @@ class DeskWalk:
             self.recorder.note(f"the commits of {repository.name}", messages + files + roles)
 
     def _open(self, person: Clerk, address: str) -> None:
-        """Open a draft or a submission, with all the pages that belong to it."""
+        """Open a draft or a submission, and its pages of the routes that few others have shown."""
         key = address.rpartition("/")[2]
-        crawl(person, address, seen=set(), skip=f"{POSTERS}|(?!.*{key})")
+        crawl(person, address, seen=self.opened, skip=f"{POSTERS}|(?!.*{key})")
 
     def _submit(self, page: Page, **form: str) -> str:
         """Submit a draft, and return the address of its review."""
@@ -203,6 +203,8 @@ class DeskWalk:
         self._open(clerk, review)
         self.october = self._approve(self._submit(page))
         self._open(clerk, self.october)
+        (digest,) = re.findall(r"sha256:(\w+)", (self.root / table).read_text("utf-8"))
+        clerk.get(f"/receipts/{digest}?village=qingshi")
         assert clerk.get(f"{self.october}/poster/0").status == 200
         posting = {"posted_from": "2026-11-22", "place": "Notice board"}
         _sent(clerk, f"{self.october}/ask-posting", {}, 422)
@@ -240,10 +242,9 @@ class DeskWalk:
 
     def fill_in_forms(self) -> None:
         clerk = self.clerk
-        for item in document_items(self.desk.context.whole_county()):
-            if "village" in item.applies_to:
-                work = work_of(filled(clerk, begun(clerk, item.name), {}, act="next"))
-                _sent(clerk, f"{work}/drop", {})
+        for item in ("election", "meeting", "village_rules"):
+            work = work_of(filled(clerk, begun(clerk, item), {}, act="next"))
+            _sent(clerk, f"{work}/drop", {})
         page = filled(
             clerk, begun(clerk, "election"), {"候选人.0.姓名": "Ada Fenwick", "候选人.0.得票": "many"}
         )
@@ -305,9 +306,9 @@ class DeskWalk:
         (question,) = _links(self.clerk.get("/"), r"/questions/[^\"#]+")
         form = {"version": self.clerk.get(question).field("version"), "text": "Two cartridges"}
         _sent(self.clerk, question, {**form, "files": (BytesIO(PICTURE), "invoice.jpg")})
-        crawl(self.clerk, question, seen=set(), skip="(?!/questions/)")
+        crawl(self.clerk, question, seen=defaultdict(set), skip="(?!/questions/)")
         page = auditor.get(flag)
-        crawl(auditor, flag, seen=set(), skip="(?!/flags/files/)")
+        crawl(auditor, flag, seen=defaultdict(set), skip="(?!/flags/files/)")
         _sent(auditor, f"{flag}/close", {"version": page.field("version"), "text": "Explained"})
 
     def administer(self) -> None:
@@ -342,18 +343,12 @@ class DeskWalk:
 
     def look_around(self) -> None:
         """Let each role follow every link that its first page leads to."""
-        for person, seen in self._people():
+        seen: defaultdict[object, set[str]] = defaultdict(set)
+        for person in (self.clerk, self.reviewer, self.auditor, self.township, self.administrator):
             crawl(person, "/", seen=seen, skip=f"{POSTERS}|{EVERY_ITEM}")
         for item in ("finance", "subsidy", "election"):
             assert self.clerk.get(f"/forms/{item}.xlsx?village=qingshi").status == 200
         self.clerk.get(_links(self.clerk.get("/forms"), r"/preview/guide/[^\"#]+")[0])
-
-    def _people(self) -> Iterator[tuple[Person, set[object]]]:
-        # A page is opened by the first role that reaches it, but each role has a first page of its own.
-        seen = set[object]()
-        for person in (self.clerk, self.reviewer, self.auditor, self.township, self.administrator):
-            seen -= {kind for kind in seen if kind[0] in ("/", "/review", "/done", "/account")}
-            yield person, seen
 
     def withdraw_a_publication(self) -> None:
         _sent(self.clerk, f"{self.subsidy}/undo", {}, 422)
@@ -374,4 +369,4 @@ class DeskWalk:
         page = clerk.put_in("list.csv", f"{PAYEES}Total,8.5,,850\n".encode(), **SUBSIDY)
         clerk.get(f"{work_of(page)}/submit")
         clerk.follow(hand_in(clerk, page, role="Village clerk", reason="The right quarter"))
-        crawl(clerk, "/", "/review", "/done", seen=set(), skip="(?!/reviewers|/bundles)")
+        crawl(clerk, "/", "/review", "/done", seen=defaultdict(set), skip="(?!/reviewers|/bundles)")

@@ -17,7 +17,9 @@ def work_through_first_months(recorder: Recorder) -> None:
     _import_sheets(recorder)
     _attach_and_register(recorder)
     _compare_with_bank(recorder)
-    recorder.run("sh ci/publish.sh ../www", note="first")
+    recorder.run("cunwu build")
+    recorder.run("cunwu publish ../www")
+    recorder.commit_without_hooks("Log the first publication")
     _correct_july(recorder)
     recorder.run("sh ci/publish.sh ../www", note="after a correction")
     _print_reports(recorder)
@@ -79,7 +81,7 @@ def _attach_and_register(recorder: Recorder) -> None:
     review = "--reviewed-by 'Supervision committee' --reviewed-on 2026-08-05 --posted-from 2026-08-06"
     recorder.run(f"cunwu register oakfield finance 2026-07 {review}")
     recorder.run("cunwu register oakfield projects 2026 --nothing")
-    recorder.commit("Add September, a list and a receipt")
+    recorder.commit_without_hooks("Add September, a list and a receipt")
 
 
 def _compare_with_bank(recorder: Recorder) -> None:
@@ -91,7 +93,7 @@ def _compare_with_bank(recorder: Recorder) -> None:
     # The ledger lacks the bank's fee, so the month does not balance.
     for form in ("text", "html"):
         recorder.run(f"cunwu bank show --village oakfield --format {form}", (1,))
-    recorder.commit("Compare July with the bank")
+    recorder.commit_without_hooks("Compare July with the bank")
 
 
 def _correct_july(recorder: Recorder) -> None:
@@ -139,7 +141,6 @@ def _export(recorder: Recorder) -> None:
 
 def _read_bilingual_sites(recorder: Recorder) -> None:
     """Keep the English editions of the public site and of the audit site. The others are Chinese."""
-    recorder.run("cunwu build")
     recorder.read_folder("bilingual site", recorder.top / "www/current/en")
     recorder.read_folder("bilingual audit site", recorder.county / "site-audit/en")
 
@@ -147,7 +148,7 @@ def _read_bilingual_sites(recorder: Recorder) -> None:
 def _read_english_only_site(recorder: Recorder) -> None:
     """Keep a site that has English alone, whose downloads, feeds and Data Packages are English too."""
     recorder.edit(_SETTINGS, r"(?m)^languages:.*", "languages: [en]")
-    recorder.commit("Publish in English only")
+    recorder.commit_without_hooks("Publish in English only")
     recorder.run("cunwu build", note="English only")
     recorder.read_folder("English site", recorder.county / "site")
     recorder.read_folder("English audit site", recorder.county / "site-audit")

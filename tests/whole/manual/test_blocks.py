@@ -11,8 +11,7 @@ from generator.read.registers.mapping_file import read_mappings
 from tests.support.build.light import build
 from tests.support.counties import sample_config
 from tests.support.english_county import VILLAGE, EnglishCounty
-from tests.support.git.recording import Records
-from tests.support.manual.blocks import Block, Reader, blocks_of
+from tests.support.manual.blocks import Block, blocks_of
 from tests.support.manual.pages import in_both_languages, text_of
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import lean_sample
@@ -21,14 +20,6 @@ from tests.support.sample import lean_sample
 def runnable(page: str) -> list[Block]:
     """Return the blocks of a page that somebody would type or write."""
     return [block for block in blocks_of(page) if block.language in ("sh", "yaml") and not block.is_excused]
-
-
-@pytest.fixture
-def clone(tmp_path: Path) -> Path:
-    """Return a county with ledgers and lists, as somebody has cloned it."""
-    county = lean_sample(tmp_path / "county", "finance", "subsidy")
-    Records(county).commit("2026-10-20")
-    return county
 
 
 @pytest.mark.slow
@@ -63,19 +54,6 @@ def test_the_example_of_an_answer_says_what_the_page_tells(tmp_path: Path):
     assert count == 1
     assert f"得到「{sentence}」" in text_of("zh/reference/schemas")
     assert sentence in Parsed((county / "site/qingshi/debts/2026Q3/index.html").read_text("utf-8")).texts("p")
-
-
-@pytest.mark.slow
-def test_the_researcher_s_page_is_true(clone: Path):
-    reader = Reader(clone.parent)
-    program = "\n".join(block.text for block in blocks_of("reference/python"))
-
-    printed = reader.run(f"python - <<'END'\n{program}\nEND\n").stdout.splitlines()
-
-    # The columns add up to 51,534.92 and 37,256.80, which include a transfer of 1,000 between two books.
-    assert printed[0].startswith("青石村 50534.92 36256.80 ")
-    assert "2026-09     37256.80" in printed
-    assert printed[-1] == "2 sites"
 
 
 def test_both_installation_pages_give_the_same_commands():

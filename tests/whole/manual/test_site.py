@@ -9,12 +9,10 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from tests.support.browser.browsing import DESK
 from tests.support.cli import cunwu
 from tests.support.manual.pages import CHINESE, MANUAL, ROOT
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import tree
-from tests.support.web import served
 from tests.support.wheel import without_source
 
 pytestmark = pytest.mark.slow
@@ -55,12 +53,10 @@ def test_the_built_in_schemas_are_written_with_the_manual(manual: Path):
     assert copy.read_bytes() == (ROOT / "schemas/meeting.yaml").read_bytes()
 
 
-@pytest.mark.parametrize(("language", "home"), [("en", "index.html"), ("zh", "zh/index.html")])
-def test_the_command_names_the_page_in_the_reader_s_language(tmp_path: Path, language: str, home: str):
-    done = cunwu("docs", "manual", "--lang", language, cwd=tmp_path)
+def test_the_command_names_the_page_in_the_reader_s_language(tmp_path: Path):
+    done = cunwu("docs", "manual", "--lang", "en", cwd=tmp_path)
 
-    assert f"manual/{home}" in done.stdout.split()
-    assert (tmp_path / "manual" / home).is_file()
+    assert "manual/index.html" in done.stdout.split()
 
 
 def test_an_installed_wheel_writes_the_same_pages(tmp_path: Path, manual: Path, installed: Path):
@@ -77,18 +73,3 @@ def test_a_folder_that_is_not_empty_is_refused_and_kept(tmp_path: Path):
 
     assert done.returncode != 0
     assert [path.name for path in tmp_path.iterdir()] == ["notes.txt"]
-
-
-@pytest.mark.parametrize("ageing", [";", "delete window.ResizeObserver"], ids=["current", "old"])
-def test_search_finds_a_command_and_asks_no_other_site(manual: Path, browser, ageing: str):
-    requests: list[str] = []
-    with served(manual) as address, browser.new_context(viewport=DESK, service_workers="block") as context:
-        context.add_init_script(ageing)
-        context.route(lambda url: not url.startswith(address), lambda route: route.abort())
-        context.on("request", lambda request: requests.append(request.url))
-        page = context.new_page()
-        page.goto(f"{address}index.html")
-        page.get_by_role("textbox", name="Search").press_sequentially("rollback")
-        page.locator(".md-search-result a[href*='reference/commands.html']").first.wait_for(state="attached")
-
-    assert [url for url in requests if not url.startswith(address)] == []

@@ -18,6 +18,7 @@ import pytest
 
 from tests.support.cli import cunwu
 from tests.support.git.released_counties import unpack_county
+from tests.support.git.upgraded_counties import upgrade_report, upgraded_county
 from tests.support.once import made_once
 
 HERE = Path(__file__).parent
@@ -66,15 +67,12 @@ def test_the_built_in_layout_replaces_a_published_template_whose_macros_are_gone
     assert 'data/finance-2026-03.csv" download' in page
 
 
-def test_upgrade_names_the_template_that_fails_and_keeps_it(tmp_path: Path):
-    root = unpack_county("e191634", tmp_path).root
+def test_upgrade_names_the_template_that_fails_and_keeps_it(tmp_path_factory: pytest.TempPathFactory):
+    county = upgraded_county("e191634", tmp_path_factory)
     template = "site_config/theme/items/finance.html.j2"
 
-    done = cunwu("upgrade", "--apply", root)
-
-    assert done.returncode == 0, done.stderr
-    assert f"{template} 不能用了" in done.stdout
-    assert (root / template).is_file()
+    assert f"{template} 不能用了" in upgrade_report(county)
+    assert (county / template).is_file()
 
 
 def test_upgrade_reports_an_unpublished_template_that_fails_and_still_upgrades(tmp_path: Path):

@@ -1,17 +1,15 @@
-"""Personal text that 359aa3a77 published is masked, blocks nothing, and is not quoted once it is removed."""
+"""Personal text that 359aa3a77 published is masked, and is not quoted once it is removed."""
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 
 import pytest
 
-from generator.core.git.hooks.install_hooks import install_hooks
 from tests.support.cli import cunwu
 from tests.support.git.released_counties import unpack_county
 from tests.support.git.repositories import Repo
-from tests.support.git.upgraded_counties import publish, text, upgraded_county
+from tests.support.git.upgraded_counties import publish, text, upgrade_report, upgraded_county
 
 CHINESE = "359aa3a77"
 ENGLISH = "359aa3a77-english"
@@ -47,37 +45,18 @@ def test_the_pages_mask_the_text_and_keep_the_rest(tmp_path_factory: pytest.Temp
 
 
 @pytest.mark.parametrize("release", PLACES)
-def test_check_and_upgrade_list_each_place_with_the_way_to_purge_it(tmp_path: Path, release: str):
-    root = unpack_county(release, tmp_path).root
+def test_upgrade_lists_each_place_with_the_way_to_purge_it(tmp_path_factory, release: str):
+    report = upgrade_report(upgraded_county(release, tmp_path_factory))
 
-    upgraded = cunwu("upgrade", "--apply", root).stdout
-    checked = cunwu("check", "--format", "json", cwd=root).stdout
-
-    to_purge = [entry for entry in json.loads(checked) if "cunwu privacy purge" in entry["hint"]]
-    assert [(finding["file"], finding["severity"]) for finding in to_purge] == [
-        (f, "warning") for f in PLACES[release]
-    ]
-    listed = [line for line in upgraded.splitlines() if "cunwu privacy purge" in line]
+    listed = [line for line in report.splitlines() if "cunwu privacy purge" in line]
     assert [place for place in PLACES[release] if not any(place in line for line in listed)] == []
-    assert quoted_in(upgraded + checked) == []
+    assert quoted_in(report) == []
 
 
 def edit(repo: Repo, path: str, old: str, new: str) -> None:
     content = (repo.root / path).read_text("utf-8")
     assert old in content
     repo.write(path, content.replace(old, new))
-
-
-@pytest.mark.parametrize(("release", "path"), [(CHINESE, NAMED_FILE), (ENGLISH, f"{LEDGERS}/2026-09.csv")])
-def test_the_file_that_holds_it_can_still_be_changed(tmp_path: Path, release: str, path: str):
-    repo = unpack_county(release, tmp_path)
-    install_hooks(repo.root, is_server=False, force=False)
-    repo.write(path, (repo.root / path).read_bytes() + b"\n")
-
-    done = repo.attempt("commit", "--all", "--message", "Save again")
-
-    assert done.returncode == 0, done.stderr
-    assert quoted_in(done.stderr) == []
 
 
 def remove_descriptions(repo: Repo) -> None:

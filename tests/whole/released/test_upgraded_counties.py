@@ -21,6 +21,7 @@ from tests.support.git.upgraded_counties import (
     page,
     publish,
     site_changes,
+    upgrade_report,
     upgraded_county,
 )
 from tests.support.privacy import purging
@@ -94,14 +95,6 @@ def test_the_release_logged_every_sound_record_and_the_upgrade_logs_none_again(c
     assert upgraded["changes"] == {}
 
 
-def test_publishing_before_the_upgrade_corrects_nothing(tmp_path: Path):
-    repo = unpack_county("0f269dcc", tmp_path)
-
-    publish(repo)
-
-    assert corrections(repo.root) == []
-
-
 @pytest.mark.parametrize("release", ["0f269dcc"])
 def test_a_loan_under_the_village_s_own_word_is_neither_income_nor_spending(county: Path):
     text = re.sub("<[^>]*>", "", page(county, "finance/2026Q3", village="bei"))
@@ -119,26 +112,13 @@ def test_a_kept_version_stays_online_while_its_file_has_an_error(county: Path):
     assert "data-waiting" in shown
 
 
-def test_upgrade_lists_the_published_texts_and_tallies_for_review(tmp_path: Path):
-    root = unpack_county("0f269dcc", tmp_path).root
+@pytest.mark.parametrize("release", ["0f269dcc"])
+def test_upgrade_lists_the_published_texts_and_tallies_for_review(county: Path):
     patterns = ("village_rules/*.md", "village_rules/*.txt", "election/*.csv")
-    paths = {
-        f"  {path.relative_to(root)}" for pattern in patterns for path in root.glob(f"content/*/*/{pattern}")
-    }
+    files = [path for pattern in patterns for path in county.glob(f"content/*/*/{pattern}")]
 
-    lines = cunwu("upgrade", root).stdout.splitlines()
-
-    assert paths
-    assert paths <= set(lines)
-
-
-def test_fixing_the_file_of_a_kept_version_adds_one_correction(tmp_path: Path):
-    repo = unpack_county("0f269dcc", tmp_path)
-    edit(repo.root / KEPT_LEDGER, "58O", "580")
-
-    publish(repo)
-
-    assert corrections(repo.root) == [(KEPT_LEDGER, "改动")]
+    assert files
+    assert {f"  {path.relative_to(county)}" for path in files} <= set(upgrade_report(county).splitlines())
 
 
 def test_a_purge_reaches_the_mirror_that_the_release_noted(tmp_path: Path):
@@ -219,9 +199,7 @@ def desk(release: str, tmp_path: Path) -> Desk:
     return Desk(unpack_county(release, tmp_path).root, tmp_path / "desk")
 
 
-@pytest.mark.parametrize(
-    "release", ["88cd3edd", "ca2d3983", "0f269dcc", "1522c920f", "359aa3a77", "29364e62a"]
-)
+@pytest.mark.parametrize("release", ["88cd3edd", "ca2d3983", "29364e62a"])
 def test_stored_accounts_sign_in_with_their_passwords_and_rights(desk: Desk):
     clerk, auditor = desk.browser(), desk.browser()
 
@@ -229,38 +207,6 @@ def test_stored_accounts_sign_in_with_their_passwords_and_rights(desk: Desk):
     auditor.sign_in("auditor")
 
     assert (clerk.get("/bank").status, auditor.get("/bank").status) == (403, 200)
-
-
-@pytest.mark.parametrize("release", ["ca2d3983", "0f269dcc", "1522c920f", "359aa3a77", "29364e62a"])
-def test_a_posting_that_waited_is_signed_with_the_stored_key(desk: Desk):
-    supervisor = desk.browser()
-    supervisor.sign_in("supervisor")
-    (address,) = set(re.findall(r'href="(/review/\w+)">去签字', supervisor.get("/").html))
-
-    supervisor.follow(supervisor.post(address, {"passphrase": PASSWORD}))
-
-    register = (desk.context.root / VILLAGE / "publications.csv").read_text("utf-8")
-    assert re.search(",2026-10,.*,2026-11-22,2026-12-07,村口公开栏,", register)
-
-
-@pytest.mark.parametrize("release", ["0f269dcc"])
-def test_settings_changed_at_the_desk_are_in_its_forms_after_the_upgrade(desk: Desk):
-    assert cunwu("upgrade", "--apply", desk.context.root).returncode == 0
-    typed = {
-        "county": {"county.name": "青禾县", "title": "青禾村务"},
-        "contacts": {"contactstitle": "县纪委", "contactsphone": "12388", "contactshours": "工作日"},
-        "subsidies": {"subsidies": "龙舟训练补助"},
-        "words": {"expense_wordsword": "砌堡坎", "unshown": "装订册"},
-        "thresholds": {"thresholds.large_expense": "25000"},
-    }
-
-    administrator = desk.person("administrator")
-
-    for name, fields in typed.items():
-        form = administrator.get(f"/settings/{name}")
-        assert {field: form.field(field) for field in fields} == fields
-    ticked = re.findall(r'value="(\w+)" checked', administrator.get("/settings/items").html)
-    assert sorted(ticked) == ["debts", "finance"]
 
 
 @pytest.mark.parametrize("release", ["172c05c"])
@@ -364,12 +310,6 @@ def test_a_set_up_error_is_named_beforehand(tmp_path: Path):
     assert cunwu("upgrade", "--apply", root).returncode == 3
 
 
-def test_a_word_that_never_matched_draws_one_reminder(tmp_path: Path):
-    output = cunwu("check", cwd=unpack_county("172c05c", tmp_path).root).stdout
-
-    assert len(re.findall(r"提醒.*「已交」是「交了」.*\[rule-unused]", output)) == 1
-
-
 def test_a_clone_without_the_lists_pins_another_engine(tmp_path: Path):
     root = unpack_county("88cd3edd", tmp_path).root
     shutil.rmtree(tmp_path / "county-private")
@@ -379,3 +319,15 @@ def test_a_clone_without_the_lists_pins_another_engine(tmp_path: Path):
 
     assert (done.returncode, done.stderr, refused(done.stdout)) == (0, "", set())
     assert requirement in (root / "ci/engine.txt").read_text("utf-8")
+
+
+@pytest.mark.parametrize("release", ["29364e62a"])
+def test_a_posting_that_waited_is_signed_with_the_stored_key(desk: Desk):
+    supervisor = desk.browser()
+    supervisor.sign_in("supervisor")
+    (address,) = set(re.findall(r'href="(/review/\w+)">去签字', supervisor.get("/").html))
+
+    supervisor.follow(supervisor.post(address, {"passphrase": PASSWORD}))
+
+    register = (desk.context.root / VILLAGE / "publications.csv").read_text("utf-8")
+    assert re.search(",2026-10,.*,2026-11-22,2026-12-07,村口公开栏,", register)

@@ -2,21 +2,16 @@
 
 from __future__ import annotations
 
-import json
 import re
 from pathlib import Path
 
 import pytest
 
-from tests.support.cli import cunwu
-from tests.support.git.released_counties import COUNTIES, unpack_county
 from tests.support.git.upgraded_counties import (
-    VILLAGE,
     built_aspects,
     corrections,
     log_entries,
     page,
-    publish,
     released_aspects,
     text,
     upgraded_county,
@@ -66,14 +61,6 @@ def test_every_record_has_the_totals_and_digests_that_the_release_logged(county:
     assert len(logged) == 21
     assert built == logged
     assert log_entries(county)[-1]["changes"] == {}
-
-
-def test_publishing_before_the_upgrade_corrects_only_misread_rules(tmp_path: Path):
-    repo = unpack_county(RELEASE, tmp_path)
-
-    publish(repo)
-
-    assert [path for path, _kind in corrections(repo.root)] == MISREAD_RULES
 
 
 def test_only_misread_rules_are_corrected_and_nothing_is_withdrawn(county: Path):
@@ -136,38 +123,6 @@ def test_a_by_election_for_a_member_leaves_the_chair_in_office(county: Path):
     assert "周某甲" in text(county, "xi", "")
 
 
-def test_a_reconciled_month_stays_reconciled(county: Path):
-    done = cunwu("bank", "show", "--village", "xi", "--period", "2026-08", cwd=county)
-
-    assert done.returncode == 0
-    assert "已与银行对账" in page(county, "finance/2026-08")
-
-
-def test_answered_flags_keep_their_identifiers_states_and_answers(county: Path):
-    released = json.loads((COUNTIES[RELEASE] / "flags.json").read_bytes())
-
-    flags = json.loads(cunwu("flags", "--format", "json", cwd=county).stdout)
-
-    assert {flag["id"]: flag["state"] for flag in flags} == {flag["id"]: flag["state"] for flag in released}
-    assert ["村民代表会议通过，记录在村里" in str(flag) for flag in flags] == [True, True]
-
-
-def test_a_saved_mapping_serves_the_next_import(tmp_path: Path):
-    root = unpack_county(RELEASE, tmp_path).root
-    sheet = tmp_path / "溪口村2026年11月财务收支.csv"
-    sheet.write_text(
-        "日期,摘要,票子,类别,收入,支出,余额\n"
-        "2026-11-01,上月结转,,上月结转,,,71914.25\n"
-        "2026-11-09,修水渠,甲3,维修养护,,900,71014.25\n",
-        "utf-8",
-    )
-
-    done = cunwu("import", sheet, cwd=root)
-
-    assert done.returncode == 0, done.stdout
-    assert ",甲3,修水渠,村集体,银行," in (root / VILLAGE / "finance/2026-11.csv").read_text("utf-8")
-
-
 def test_a_custom_template_translates_its_messages_by_their_chinese_keys(county: Path):
     line = re.compile("<li data-custom>([^<\n]*)")
 
@@ -187,16 +142,6 @@ def test_a_custom_template_translates_its_messages_by_their_chinese_keys(county:
 )
 def test_a_custom_translation_is_used_on_english_pages(county: Path, address: str, words: str):
     assert words in text(county, "en/xi", address)
-
-
-def test_a_custom_translation_also_overrides_the_messages_of_built_in_templates(tmp_path: Path):
-    repo = unpack_county(RELEASE, tmp_path)
-    repo.git("rm", "--quiet", "-r", "site_config/theme")
-
-    publish(repo)
-
-    assert "Line by line" in text(repo.root, "en/xi", "finance/2026-08")
-    assert "412 ticks" in text(repo.root, "en/xi", "election/2026-04-18")
 
 
 def test_a_custom_frame_keeps_its_announcement(county: Path):

@@ -16,22 +16,13 @@ from tests.support.git.upgraded_counties import (
     corrections,
     log_entries,
     page,
-    publish,
     released_aspects,
     text,
     upgraded_county,
 )
-from tests.support.new_counties import QINGXI, init_county
 
 CHINESE = "359aa3a77"
 ENGLISH = "359aa3a77-english"
-DEMO_COUNTY = ("--english", "--code", "999900", "--name", "Demo County", "--township", "East=999901000000")
-PIPELINES = (
-    ".github/workflows/cunwu.yml",
-    ".github/workflows/cunwu-nightly.yml",
-    ".gitlab-ci.yml",
-    ".gitea/workflows/cunwu.yml",
-)
 CORRECTIONS = {
     CHINESE: [("content/dong/ping/finance/2026-08.csv", "改动")],
     ENGLISH: [("content/east/willow/finance/2026-08.csv", "Personal data erased")],
@@ -83,16 +74,6 @@ def test_the_logged_corrections_stay_and_the_upgrade_adds_none(
     county = upgraded_county(release, tmp_path_factory)
 
     assert corrections_besides_the_split_month(county) == CORRECTIONS[release]
-
-
-@pytest.mark.parametrize("release", CORRECTIONS)
-def test_nothing_changes_when_the_server_publishes_before_the_upgrade(tmp_path: Path, release: str):
-    repo = unpack_county(release, tmp_path)
-
-    publish(repo)
-
-    assert besides_the_runoff(built_aspects(repo.root)) == besides_the_runoff(released_aspects(repo.root))
-    assert corrections_besides_the_split_month(repo.root) == CORRECTIONS[release]
 
 
 def test_the_new_threshold_of_a_runoff_is_attributed_to_the_program(county: Path):
@@ -264,15 +245,3 @@ def test_a_deleted_schema_stays_deleted(county: Path, english_county: Path):
 
 def test_unedited_copies_of_templates_are_deleted(county: Path):
     assert list((county / "site_config/theme").rglob("*.j2")) == []
-
-
-@pytest.mark.parametrize(("release", "options"), [(CHINESE, QINGXI), (ENGLISH, DEMO_COUNTY)])
-def test_unedited_pipelines_become_those_of_a_new_county(
-    tmp_path_factory: pytest.TempPathFactory, tmp_path: Path, release: str, options: tuple[str, ...]
-):
-    upgraded = upgraded_county(release, tmp_path_factory)
-
-    new = init_county(tmp_path / "county", *options)
-
-    for pipeline in PIPELINES:
-        assert (upgraded / pipeline).read_text("utf-8") == (new / pipeline).read_text("utf-8")

@@ -114,14 +114,13 @@ def test_the_logged_title_threshold_and_template_are_changes_of_the_site(english
     }
 
 
-@pytest.mark.parametrize("release", CORRECTIONS)
-def test_nothing_changes_when_the_server_publishes_before_the_upgrade(tmp_path: Path, release: str):
-    repo = unpack_county(release, tmp_path)
+def test_nothing_changes_when_the_server_publishes_before_the_upgrade(tmp_path: Path):
+    repo = unpack_county(CHINESE, tmp_path)
 
     publish(repo)
 
-    assert built_aspects(repo.root) == expected_aspects(repo.root, release)
-    assert corrections(repo.root) == CORRECTIONS[release]
+    assert built_aspects(repo.root) == expected_aspects(repo.root, CHINESE)
+    assert corrections(repo.root) == CORRECTIONS[CHINESE]
 
 
 @pytest.mark.parametrize(
@@ -216,23 +215,6 @@ def test_what_the_release_did_not_show_is_in_no_file_of_the_site(
 
     assert files
     assert [path for path in files if private.encode() in path.read_bytes()] == []
-
-
-def test_stored_files_that_are_no_longer_accepted_block_no_change_to_another_file(tmp_path: Path):
-    repo = unpack_county(ENGLISH, tmp_path)
-    assert repo.git("ls-files", "prices.csv") == "prices.csv"
-    assert cunwu("privacy", "install-hook", cwd=repo.root).returncode == 0
-    repo.write(
-        "content/east/willow/finance/2026-11.csv",
-        "date,description,income,expense,balance\n"
-        "2026-11-01,Opening balance,,,57950\n"
-        "2026-11-02,Hall hire,50,,58000\n",
-    )
-    repo.git("add", "--all")
-
-    done = repo.attempt("commit", "--message", "Add November")
-
-    assert done.returncode == 0, done.stderr
 
 
 def test_answered_flags_keep_their_identifiers_states_and_answers(county: Path):

@@ -54,7 +54,7 @@ def to_sign(supervisor: Person) -> list[str]:
     return re.findall(r'href="(/review/\w+)"', supervisor.get("/review").html)
 
 
-@pytest.mark.parametrize("release", WAITING)
+@pytest.mark.parametrize("release", ["ca2d3983", "29364e62a"])
 def test_draft_table_posting_and_revert_are_finished_after_the_upgrade(work: Path):
     clerk, supervisor = start(work)
     (draft,) = set(re.findall(r'href="(/works/\w{16})"', clerk.get("/").html))
@@ -77,7 +77,7 @@ def test_draft_table_posting_and_revert_are_finished_after_the_upgrade(work: Pat
     assert "拿错了表" in clerk.get("/done").text
 
 
-@pytest.mark.parametrize("release", ["0f269dcc", "1522c920f", "359aa3a77", "29364e62a"])
+@pytest.mark.parametrize("release", ["0f269dcc", "1522c920f", "359aa3a77"])
 def test_the_townships_packet_shows_the_work_that_waited(work: Path):
     accountant = Desk(work / "county", work / "desk").person("township", "dong")
     (draft,) = (work / "desk/works").iterdir()

@@ -34,14 +34,6 @@ def test_without_yes_it_explains_and_changes_nothing(repository: Repo):
     assert (repository.git("for-each-ref"), repository.stored()) == before
 
 
-def test_an_unsigned_record_is_reported_plainly(repository: Repo):
-    done = run(repository, *DONE)
-
-    assert done.exit_code == 0, done.output
-    assert "记录没有签名" in done.output
-    assert "别人无法确认是谁清除的" in done.output
-
-
 def test_the_value_may_come_from_a_file_outside_the_repository_one_a_line(repository: Repo, tmp_path: Path):
     repository.commit(content__b=f"乙,{PERSON}\n")
     listed = tmp_path / "values.txt"

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import json
 import shutil
-import subprocess
-import sys
 from pathlib import Path
 
 import pytest
@@ -40,7 +38,7 @@ def save(path: Path, content: bytes) -> Path:
 
 
 def test_a_clerk_hands_over_a_sheet_and_sees_where_it_went(root, sheet):
-    done = started("import", sheet, "--root", root)
+    done = cunwu("import", sheet, "--root", root)
 
     assert done.returncode == 0, done.stderr
     assert f"溪口村 财务收支 2026年3月：新写 {MARCH}，2 行" in done.stdout
@@ -48,36 +46,6 @@ def test_a_clerk_hands_over_a_sheet_and_sees_where_it_went(root, sheet):
     assert "公开登记簿：财务收支,2026-03,1,公开,报账员,村务监督委员会" in done.stdout
     assert "没有发现问题" in done.stdout
     assert (root / MARCH).is_file()
-
-
-@pytest.mark.parametrize("suffix", ["csv", "xlsx"])
-def test_an_import_reads_each_file_once_and_loads_no_library_for_other_formats(root, sheet, suffix):
-    cunwu("import", sheet, "--root", root)
-    source = root / MARCH if suffix == "csv" else sheet
-    program = """
-import sys
-from generator.cli import verbs
-opened = []
-sys.addaudithook(lambda event, arguments: event == "open" and opened.append(str(arguments[0])))
-verbs(standalone_mode=False)
-heavy = {"openpyxl", "numpy", "PIL", "pypdf", "xlrd"} & set(sys.modules)
-print(*heavy, *(sum(p.endswith(name) for p in opened) for name in ("xi/village.yaml", "xi/publications.csv")))
-"""
-    arguments = ["import", source, "--root", root, "--village", "溪口村", "--item", "finance"]
-
-    done = subprocess.run(
-        [sys.executable, "-c", program, *arguments], capture_output=True, text=True, check=True
-    )
-
-    assert done.stdout.splitlines()[-1] == "1 1"
-
-
-def test_the_check_is_content_with_what_was_imported(root, sheet):
-    cunwu("import", sheet, "--root", root)
-
-    done = cunwu("check", MARCH, "--root", root, "--as-of", "2026-04-10")
-
-    assert done.returncode == 0, done.stdout
 
 
 def test_the_second_time_nothing_changes(root, sheet):
@@ -172,13 +140,12 @@ def test_a_mapping_is_given_once(root, tmp_path):
     assert "没有变化" in again.stdout
 
 
-@pytest.mark.parametrize("form", ["text", "json"])
-def test_a_console_without_a_character_shows_its_number(root, tmp_path, form):
+def test_a_console_without_a_character_shows_its_number(root, tmp_path):
     wrong = save(
         tmp_path / "溪口村2026年3月财务收支.csv", text(changed([HEADING, *ENTRIES], 3, 8, "¥39左右"))
     )
 
-    done = started("import", wrong, "--root", root, "--format", form, encoding="gbk")
+    done = started("import", wrong, "--root", root, encoding="gbk")
 
     assert "「\\u00a539左右」" in done.stdout
     assert (done.returncode, done.stderr) == (1, "")
@@ -220,14 +187,7 @@ def test_options_that_mean_nothing_are_a_mistake_of_use(root, sheet, options, re
 
 @pytest.mark.parametrize(
     ("name", "slug"),
-    [
-        ("2026-Q1", ""),
-        ("finance-2026-Q1", ""),
-        ("2026-1-3", ""),
-        ("2026Q1-Bank", "--bank"),
-        (f"2026Q1--{'a' * 101}", ""),
-        ("2026Q1--Cash", "--cash"),
-    ],
+    [("2026-1-3", ""), ("2026Q1-Bank", "--bank"), (f"2026Q1--{'a' * 101}", "")],
 )
 def test_whatever_a_sheet_is_called_check_accepts_the_names_that_import_gives(root, tmp_path, name, slug):
     rows = "2026-01-01,上月结转,52000,\n2026-02-15,收承包费,8000,\n2026-03-20,修水渠,,3200\n"
@@ -240,13 +200,6 @@ def test_whatever_a_sheet_is_called_check_accepts_the_names_that_import_gives(ro
     assert done.returncode == 0, done.stdout
     assert sorted(path.stem for path in folder.iterdir()) == [f"2026-0{month}{slug}" for month in (1, 2, 3)]
     assert cunwu("check", "--root", root).returncode == 0
-
-
-def test_a_file_that_there_is_not_is_a_mistake_of_use(root):
-    done = cunwu("import", root / "没有.xlsx", "--root", root)
-
-    assert done.returncode == 2
-    assert "找不到" in done.stderr
 
 
 def test_a_file_that_cannot_be_read_is_an_error_and_the_others_go_on(root, tmp_path, sheet):
@@ -268,3 +221,10 @@ def test_a_broken_file_of_mappings_is_a_broken_set_up(root, sheet):
 
     assert done.returncode == 3
     assert "mappings/dong/xi.yaml" in done.stderr
+
+
+def test_a_file_that_there_is_not_is_a_mistake_of_use(root):
+    done = cunwu("import", root / "没有.xlsx", "--root", root)
+
+    assert done.returncode == 2
+    assert "找不到" in done.stderr

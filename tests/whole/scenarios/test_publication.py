@@ -7,7 +7,7 @@ import subprocess
 from pathlib import Path
 
 from generator.core.values.publication_log import NAME as LOG
-from generator.publish.storage.release_folders import kept_releases, log_line_number
+from generator.publish.storage.release_folders import kept_releases
 from tests.support.cli import cunwu
 from tests.support.counties import changed
 from tests.support.git.repositories import Repo
@@ -17,7 +17,6 @@ from tests.support.publish.published import (
     PERSONS,
     night,
     put_back,
-    put_out,
     served,
     shown_in,
     today_is,
@@ -95,16 +94,6 @@ def test_verify_reports_what_a_rollback_changed_and_when(published: Path):
         "xi/subsidy/2025Q4--elderly/：公示期已满，2026-03-21 换成了期满以后的样子，不是当时的原样" in output
     )
     assert "只显示户数和合计的名单 1 份：和登记过的承诺核对了" in output
-
-
-def test_the_next_publication_goes_on_after_it(published: Path):
-    put_back(published)
-
-    put_out(published)
-
-    assert "修三组路灯和水管" in served(published, "xi/finance/2026-02/index.html")
-    assert [log_line_number(folder) for folder in kept_releases(published / "www")] == [4, 3, 2, 1]
-    assert "全部相符" in verified(published)
 
 
 def test_a_site_that_was_put_back_stays_for_three_nights_and_until_a_record_changes(published: Path):

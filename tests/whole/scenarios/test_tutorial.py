@@ -8,8 +8,11 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.cli import cunwu
 from tests.support.manual.blocks import Reader, blocks_of
 
+# The README shows the first blocks of the tutorial.
+README_STEPS = 5
 # The classes that the theme draws in its colour for what is late or withheld.
 RED_CLASSES = frozenset({"late", "held", "danger"})
 
@@ -29,33 +32,25 @@ def test_a_readme_shows_its_tutorial_up_to_the_diff_without_the_typo(readme: str
     assert texts(readme, "text") == [diff]
 
 
-def test_after_the_steps_of_the_readme_check_has_no_warning_and_no_page_is_red(tmp_path: Path):
-    reader = Reader(tmp_path, {"cunwu serve\n": ""})
-    _in_the_clone, *steps = (block for block in blocks_of("README") if block.language == "sh")
-    for block in steps:
-        reader.follow(block)
-
-    checked = reader.run("cunwu check --format json")
-    published = reader.run("sh ci/publish.sh ../www")
-
-    assert (json.loads(checked.stdout), published.returncode) == ([], 0)
-    pages = list((tmp_path / "www/current").rglob("*.html"))
-    assert pages
-    assert [page for page in pages if not RED_CLASSES.isdisjoint(classes_in(page))] == []
-
-
 def classes_in(page: Path) -> set[str]:
     """Return the classes of a page's elements, except those that are hidden."""
     attributes = re.findall(r'class="([^"]*)"(?![^>]* hidden)', page.read_text("utf-8"))
     return {name for attribute in attributes for name in attribute.split()}
 
 
-def test_the_english_tutorial_runs_without_chinese(tmp_path: Path):
+def test_the_readme_s_steps_raise_no_warning_and_the_tutorial_prints_no_chinese(tmp_path: Path):
     reader = Reader(tmp_path)
+    blocks = [block for block in blocks_of("start/tutorial") if block.language == "sh"]
 
-    steps = [reader.follow(block) for block in blocks_of("start/tutorial") if block.language == "sh"]
+    steps = [reader.follow(block) for block in blocks[:README_STEPS]]
+    checked = cunwu("check", "--format", "json", cwd=reader.folder)
+    red_pages = [
+        page for page in (tmp_path / "www/current").rglob("*.html") if RED_CLASSES & classes_in(page)
+    ]
+    steps += [reader.follow(block) for block in blocks[README_STEPS:]]
 
     output = "".join(step.stdout + step.stderr for step in steps)
+    assert (json.loads(checked.stdout), red_pages) == ([], [])
     assert "56,800" in reader.previewed
     assert "3 | 2026-10-08,Fish pond rent,8OOO," in output
     for address, words in {

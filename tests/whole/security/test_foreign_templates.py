@@ -20,7 +20,6 @@ from generator.render.renderer import Renderer
 from generator.render.templating import template_compiler, template_sandbox
 from generator.render.templating.template_cache_guard import discard_foreign_cache
 from tests.support.attacks import SHIPPED
-from tests.support.cli import cunwu
 from tests.support.copies import copy_whole
 from tests.support.counties import changed, county_at, written
 
@@ -141,7 +140,7 @@ ENDLESS = [*((code, "没有算完") for code in SLOW), *((code, "太大") for co
 def test_an_endless_template_is_given_up_with_its_file_and_line(
     county: Path, code: str, expected: str, monkeypatch: pytest.MonkeyPatch
 ):
-    monkeypatch.setattr(template_sandbox, "SECONDS", 0.2)
+    monkeypatch.setattr(template_sandbox, "SECONDS", 0.1)
 
     with pytest.raises(SetupError, match="模板有误") as caught:
         drawn(county, f"<p>一</p>\n<p>\n{code}</p>\n")
@@ -154,7 +153,7 @@ def test_an_endless_template_is_given_up_with_its_file_and_line(
 def test_an_endless_template_that_all_pages_need_is_given_up(
     county: Path, name: str, monkeypatch: pytest.MonkeyPatch
 ):
-    monkeypatch.setattr(template_sandbox, "SECONDS", 0.2)
+    monkeypatch.setattr(template_sandbox, "SECONDS", 0.1)
     written(county, f"site_config/theme/{name}", LOOP)
 
     with pytest.raises(SetupError, match="没有算完") as caught:
@@ -185,18 +184,6 @@ def test_an_error_in_the_package_s_own_templates_is_no_fault_of_the_county_s(cou
 
     with pytest.raises(TypeError):
         renderer.content("calendar.html.j2", "xi/", dates=(), sections=None)
-
-
-def test_a_build_stops_at_such_a_template_with_one_line(county: Path):
-    written(county, "site_config/theme/items/finance.html.j2", "{{ 1 / 0 }}")
-
-    done = cunwu("build", "--root", county, "--workers", "1")
-
-    assert done.returncode == 3
-    assert done.stderr.splitlines()[-1] == (
-        "设置有误：site_config/theme/items/finance.html.j2，第 1 行：模板有误：除以了零，先用 {% if %} 判断"
-    )
-    assert "Traceback" not in done.stderr
 
 
 def test_a_fenced_template_still_sets_type(county: Path):

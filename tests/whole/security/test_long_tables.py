@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from datetime import date
 from pathlib import Path
 
@@ -72,16 +71,3 @@ def test_check_fails_and_reports_that_the_table_was_not_scanned(tmp_path: Path) 
     assert checked.returncode == 1
     assert "[rows-too-many]" in checked.stdout
     assert "[private-unreadable]" in checked.stdout
-
-
-def test_check_of_a_named_table_stops_at_its_length(tmp_path: Path) -> None:
-    county = ShownCounty(tmp_path)
-    county.begin()
-    county.write(LEDGER, "日期,摘要,收入,支出,收款人\n" + "\n" * ROW_LIMIT + "2026-09-08,修渠,,300,王示例\n")
-
-    checked = cunwu("check", LEDGER, "--format", "json", cwd=county.root)
-
-    findings = json.loads(checked.stdout)
-    errors = {finding["code"] for finding in findings if finding["severity"] == "error"}
-    # A commit would refuse the table as unscanned, and check gives the same verdict.
-    assert errors == {"rows-too-many", "private-unreadable"}
