@@ -1,4 +1,4 @@
-"""A village and a commit stay within their budgets, and a village's cost grows no faster than its records."""
+"""A village and a commit stay within their budgets."""
 
 from __future__ import annotations
 
