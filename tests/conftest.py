@@ -93,6 +93,14 @@ def pytest_collection_finish() -> None:
     gc.freeze()
 
 
+def pytest_sessionfinish() -> None:
+    """Keep pytest's last garbage collection short.
+
+    A worker that needs five seconds to end is interrupted, and prints a ``KeyboardInterrupt``.
+    """
+    gc.freeze()
+
+
 @pytest.fixture(scope="session")
 def browser(system_tools: None) -> Iterator[Browser]:
     """Yield Chromium, which a process starts once; each test opens a context of its own in it."""
