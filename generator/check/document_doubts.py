@@ -97,8 +97,8 @@ def _edition_dates(edition: Edition) -> Iterator[Finding]:
         facts = {"stage": name, "date": start, "previous": _date_field(resource), "previous_date": adopted}
         yield from unexplained(Finding.of("date-order", place, **facts, is_newer=True), resource)
     stages = [row for part in resource.parts.values() for row, _line in by_role(part) if "stage" in row]
-    later = [row for row in stages if row["date"] and row["date"] > adopted]
-    # Only one stage, the filing, follows the adoption.
+    later = [row for row in stages[-2:] if row["date"] and row["date"] > adopted]
+    # Only the last stage, the filing, follows the adoption.
     if len(later) > 1:
         name = _date_field(resource)
         facts = {

@@ -125,8 +125,10 @@ def _losers(election: Election, check: Majority, context: CheckContext) -> Itera
             continue
         best, *others = losers
         required = polls[race.round_name].votes_required(context.statutes)
+        # A tie, and a loser who is not behind the winners, have findings of their own.
         is_tied = any(other.votes == best.votes for other in others)
-        if required and all(threshold.is_met(best.votes) for threshold in required) and not is_tied:
+        is_next = not is_tied and all(winner.counted > best.counted for winner in race.winners)
+        if required and all(threshold.is_met(best.votes) for threshold in required) and is_next:
             place = Place(election.resource.path, best.line)
             reason = _("A candidate has enough votes for a seat that stays vacant")
             facts = {"reason": reason, "column": NOTE, "basis": ""}
