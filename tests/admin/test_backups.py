@@ -129,3 +129,30 @@ def test_a_target_that_takes_no_more_keeps_the_earlier_backup(server, monkeypatc
     assert done.returncode == 3, done.stderr
     assert "磁盘满了" in done.stderr, done.stderr
     assert len(server.stored()) == 1
+
+
+def test_a_list_corrected_after_the_backup_is_named_and_not_shown_as_it_was(server: BackedUp):
+    server.edit(LIST, LISTED[0], "孙某丁")
+    server.run("privacy", "seal")
+    server.send_lists()
+    server.deliver()
+    server.destroy()
+    server.git("push", "--quiet", "--no-verify", "origin", "main")
+
+    done = server.restore("--log", server.kept)
+
+    assert done.returncode == 1
+    assert "2026Q2--elderly" in done.stdout + done.stderr
+    assert not any(LISTED[0] in page.read_text("utf-8") for page in server.www.glob(f"current/{LIST_PAGE}"))
+
+
+def test_a_restore_stops_at_a_setting_that_was_published_after_the_backup(server: BackedUp):
+    server.edit(COUNTY, "村务公开", "三务公开")
+    server.deliver()
+    server.destroy()
+
+    stopped = server.restore("--log", server.kept)
+
+    assert stopped.returncode == 3
+    assert "county.yaml" in stopped.stderr
+    assert not (server.www / "current").exists()

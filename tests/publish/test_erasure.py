@@ -10,7 +10,7 @@ import pytest
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import read_log
 from tests.support.cli import cunwu
-from tests.support.counties import changed
+from tests.support.counties import changed, written
 from tests.support.git.repositories import Repo
 from tests.support.publish.erasure import LEDGER, NAME, NAMED, PLAIN, Server, holders, open_server
 
@@ -120,3 +120,18 @@ def test_an_old_line_cannot_be_copied_into_a_new_clone(erased: Server, tmp_path:
     assert done.returncode != 0
     assert "push-erased" in done.stderr
     assert NAME not in done.stderr
+
+
+def test_a_file_name_can_be_erased_where_signatures_are_required(tmp_path: Path):
+    server = open_server(tmp_path)
+    written(server.clone.root, f"notes/{NAME}.txt", "备忘\n")
+    changed(
+        server.clone.root, "site_config/county.yaml", ("profile:", "commit_signatures: required\nprofile:")
+    )
+    server.clone.commit()
+    server.push()
+
+    done = server.erase()
+
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert holders(tmp_path / "srv") == []

@@ -146,3 +146,19 @@ def test_an_entry_booked_elsewhere_counts_beside_another_change(county: ShownCou
     assert [correction[2] for correction in county.correction_summaries() if correction not in before] == [
         "1001.00"
     ]
+
+
+def test_a_village_that_moves_keeps_the_versions_of_deleted_and_rewritten_records(county: ShownCounty):
+    (county.root / SEPTEMBER).unlink()
+    county.edit(REGISTER, LINE.replace("2026-08", "2026-09"), "")
+    county.publish()
+    county.edit(AUGUST, "1000.00", "1001.00")
+    # Other quoting leaves git nothing by which to know the file again.
+    (county.root / AUGUST).write_bytes((county.root / AUGUST).read_bytes().replace(b",\n", b',""\n'))
+    county.git("mv", VILLAGE, "content/qingxi/qingshicun")
+
+    output = county.publish()
+
+    assert amounts(county) == [("改动", "1.00"), ("整份撤下", "70.00")]
+    assert "找不到" not in county.served("corrections/index.html")
+    assert "撤下了" not in output

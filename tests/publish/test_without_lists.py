@@ -80,3 +80,16 @@ def test_a_list_and_a_receipt_that_cannot_be_sent_fail_only_the_sync_that_holds_
     assert "公开记录已送到" in report
     assert has_arrived(owner.root)
     assert "没有传送" not in output_of(clerk, "sync")
+
+
+@pytest.mark.slow
+def test_a_list_is_refused_until_a_sync_has_brought_its_repository(owner, clerk):
+    written(clerk.parent, "名单.csv", PERSONS)
+    words = ("import", "--display", "../名单.csv", "--village=青石村", "--item=subsidy", "--period=2026Q2")
+    assert "cunwu sync" in output_of(clerk, *words, code=1)
+    assert not git(clerk, "status", "--porcelain")
+
+    Repo(owner.folder / "host/county-private.git", bare=True)
+    output_of(clerk, "sync")
+
+    output_of(clerk, *words)

@@ -110,6 +110,11 @@ def test_the_desk_s_user_cannot_read_the_log_s_key_or_write_outside_its_home(pla
     assert as_user(desk_user, "cat", server / "county-keys/log").returncode == 1
     outside_home = ("-path", server / "county-desk", "-prune", "-o")
     assert as_user(desk_user, "find", server, *outside_home, "-writable", "-print").stdout == ""
+    # Whoever can enter the folder of the gate's socket can use the gate.
+    gate_folder = DeskPaths(server / "county.git").socket.parent
+    assert as_user(desk_user, "test", "-x", gate_folder).returncode == 0
+    assert as_user("nobody", "test", "-x", server).returncode == 0
+    assert as_user("nobody", "test", "-x", gate_folder).returncode == 1
 
 
 def test_the_gate_refuses_other_repositories_other_verbs_and_a_cut_copy(tmp_path: Path):

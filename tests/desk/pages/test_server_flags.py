@@ -16,6 +16,7 @@ from generator.desk.stores.desk_flags import DeskFlags
 from generator.read.package_reader import PackageReader
 from tests.support.desk.accounts import Desk
 from tests.support.publish.backed_up import BackedUp, server_with_lists
+from tests.support.publish.shown_county import AUGUST
 
 pytestmark = pytest.mark.slow
 
@@ -72,3 +73,30 @@ def test_the_server_s_flags_are_taken_only_for_the_same_inputs_and_date(desk):
 
     assert read_for_the_auditor(desk) == {"qingshi"}
     assert read_for_the_auditor(desk, days_later=1) >= BOTH
+
+
+def follow_the_server(desk: Desk) -> None:
+    desk.wait(minutes=10)
+    while desk.context.office.sync.publish_round(desk.now):
+        desk.wait(minutes=1)
+    assert desk.context.office.sync.problem() == ""
+    desk.context.follow_erasures()
+
+
+def test_the_search_no_longer_finds_a_purged_name(desk, server):
+    auditor = desk.person("auditor", ".")
+
+    def is_name_found() -> bool:
+        return "<mark>" in auditor.post("/records", {"reference": "周某勇"}).html
+
+    server.edit(AUGUST, "维修水渠", "周某勇维修水渠")
+    server.push()
+    follow_the_server(desk)
+    assert is_name_found()
+
+    (server.folder / "name").write_text("周某勇", "utf-8")
+    why = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", server.key)
+    server.run("privacy", "purge", "--value-from", server.folder / "name", *why, "--yes", "--push")
+    follow_the_server(desk)
+
+    assert not is_name_found()

@@ -20,6 +20,7 @@ from generator.desk.submission_service import (
     SubmissionStatus,
     SubmittedTable,
 )
+from generator.desk.submissions.requests import revert_request
 from generator.desk.sync import server_clone
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, Desk
@@ -346,3 +347,18 @@ def test_a_purge_says_in_words_that_the_server_dropped_a_branch(county: Publishi
     assert "删去了清除以前的 refs/heads/desk/one" in done.stdout
     assert "不要删它的克隆" in done.stdout
     assert "rejected" not in done.stdout + done.stderr
+
+
+def test_a_purge_returns_a_request_that_it_never_saw_without_its_words(county: Publishing):
+    county.push_by_hand(NEIGHBOUR, with_value(county.desk.read(NEIGHBOUR)))
+    landed = approved(county, county.desk.table(MICRO))
+    county.settle()
+    purge(county, county.keeper)
+    asked = county.office.ask(revert_request(landed, "报账员", VALUE, after(11)))
+    desk = Desk(county.desk.root, county.desk.home)
+
+    settled(desk)
+
+    assert VALUE not in county.desk.repo.git("log", "--all")
+    page = desk.person("clerk").get(f"/review/{submission_slug(asked.name)}")
+    assert re.search("撤回公开.*已退回：县里清除了个人信息", page.text)

@@ -286,3 +286,13 @@ def test_a_site_or_a_mirror_from_before_an_erasure_is_reported_until_it_is_renew
         done = deploy(county)
         assert done.returncode == 1
         assert ["s3://gone" in line for line in done.stderr.splitlines() if LEFT_OVER in line] == [True]
+
+
+def test_a_refused_commit_with_broken_settings_does_not_stop_a_copy(county, store):
+    note_mirror(county.www, bucket_of(store), 1)
+    county.append(COUNTY, "title: [\n")
+
+    done = deploy(county)
+
+    assert "cunwu-status: not-published" in done.stdout
+    assert store.site() == release_files(county.www)

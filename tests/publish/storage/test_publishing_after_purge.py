@@ -88,3 +88,16 @@ def test_an_unsigned_purge_is_accepted_only_from_before_the_first_signer(county:
 
     warnings = [line for line in county.run("verify").splitlines() if "[purge-unsigned]" in line]
     assert [record.name in line for line in warnings] == [True]
+
+
+def test_a_purge_explains_a_second_ledger_that_has_the_name_in_its_file_name(county: EnglishCounty):
+    payee = "吴春梅"
+    opening = OPENING.replace("900", "700")
+    ledger = f"{VILLAGE}/finance/2026-10 {payee}大病救助专户.csv"
+    county.write(ledger, f"{opening}2026-10-06,Paid to {payee},,300\n")
+    signing = add_signer(county)
+    assert list(publish(county).glob("qingshi/finance/2026-10--book-*"))
+
+    purge(county, payee, *signing)
+
+    assert files_with(publish(county), payee) == set()

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import json
 import sqlite3
+import subprocess
+import sys
 from contextlib import closing
 from pathlib import Path
 
@@ -136,3 +139,13 @@ def test_a_correction_in_a_document_s_head_names_the_field(exports: Path):
     question = "SELECT field, old, old_number FROM changes WHERE new = '村礼堂'"
 
     assert ask(exports / "second", question) == [("地点", "村小学", None)]
+
+
+def test_datasette_opens_the_export_and_runs_a_ready_query(exports: Path):
+    folder = exports / "third"
+    expected = ask(folder, (folder / "late_corrections.sql").read_text("utf-8"))
+    command = [sys.executable, "-m", "datasette", "serve", folder, "--get", "/county/late_corrections.json"]
+
+    done = subprocess.run(command, capture_output=True, check=True)
+
+    assert json.loads(done.stdout)["rows"] == [list(row) for row in expected]

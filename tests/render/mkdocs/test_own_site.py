@@ -6,6 +6,8 @@ import io
 import re
 import subprocess
 import sys
+import sysconfig
+import venv
 from pathlib import Path
 from urllib.parse import unquote, urljoin
 
@@ -16,7 +18,7 @@ from pypdf.generic import DecodedStreamObject, DictionaryObject, NameObject, Rec
 
 from generator.privacy.redact.clean_own_file import shown_content
 from tests.support.cli import cunwu
-from tests.support.counties import changed, county_at, lean, written
+from tests.support.counties import ROOT, changed, county_at, lean, written
 from tests.support.privacy.planted import number
 from tests.support.sample import tree
 
@@ -68,8 +70,8 @@ def dead_links(site: dict[str, bytes], *names: str) -> set[str]:
     return {link for link in links if not {link, f"{link}index.html"} & site.keys()}
 
 
-def mkdocs(county: Path, *words: str) -> str:
-    command = [sys.executable, "-m", "mkdocs", *words]
+def mkdocs(county: Path, *words: str, python: Path | str = sys.executable) -> str:
+    command = [python, "-m", "mkdocs", *words]
     done = subprocess.run(command, cwd=county, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
     return done.stdout + done.stderr
@@ -246,3 +248,25 @@ def test_mkdocs_is_warned_that_another_file_is_not_used(county: Path, caplog: py
     config.plugins.on_config(config)
 
     assert ["other.yml" in record.message for record in caplog.records] == [True]
+
+
+@pytest.mark.slow
+def test_mkdocs_ng_in_the_place_of_mkdocs_gives_the_same_site(county: Path, tmp_path: Path):
+    venv.create(tmp_path / "venv", symlinks=True)
+    python, (packages,) = tmp_path / "venv/bin/python", tmp_path.glob("venv/lib/python*/site-packages")
+    install = ["install", "--quiet", "--require-hashes", "--no-deps", "--target", packages]
+    subprocess.run(
+        [sys.executable, "-m", "pip", *install, "-r", ROOT / "requirements/mkdocs-ng.lock"], check=True
+    )
+    for path in Path(sysconfig.get_path("purelib")).iterdir():
+        if not path.name.startswith("mkdocs-") and not (packages / path.name).exists():
+            (packages / path.name).symlink_to(path)
+    other = lean(county_at(tmp_path / "other"))
+    for name, text in FILES.items():
+        written(other, name, text)
+    assert build(other).returncode == 0
+
+    mkdocs(county, "build", "--strict", python=python)
+
+    assert str(packages / "mkdocs") in mkdocs(county, "--version", python=python)
+    assert pages_of(county / "build/mkdocs") == pages_of(other / "site")

@@ -1,12 +1,16 @@
-"""Plain `mkdocs build` shows what `cunwu build` writes, and nothing that it withholds."""
+"""Plain `mkdocs build` and `mkdocs serve` show what `cunwu build` writes, and nothing that it withholds."""
 
 from __future__ import annotations
 
 import os
 import re
 import shutil
+import socket
 import subprocess
 import sys
+import time
+from collections.abc import Iterator
+from http.client import HTTPConnection
 from pathlib import Path
 from urllib.parse import urljoin
 
@@ -89,3 +93,43 @@ def test_gh_deploy_is_refused(county: Path):
 
     assert done.returncode == 1
     assert "cunwu publish" in done.stdout + done.stderr
+
+
+@pytest.fixture
+def port(county: Path) -> Iterator[int]:
+    """Yield the port on which `mkdocs serve` shows the county, once it watches the files."""
+    with socket.create_server(("127.0.0.1", 0)) as probe:
+        free = probe.getsockname()[1]
+    command = [*MKDOCS, "serve", "--dev-addr", f"127.0.0.1:{free}"]
+    with subprocess.Popen(command, cwd=county, stderr=subprocess.PIPE, text=True) as server:
+        try:
+            assert any("Serving on" in line for line in server.stderr)
+            yield free
+        finally:
+            # Not SIGINT: a shell that runs the tests in the background has it ignored.
+            server.terminate()
+
+
+def fetch(port: int, path: str) -> tuple[int, str]:
+    connection = HTTPConnection("127.0.0.1", port, timeout=60)
+    connection.request("GET", f"/{path}")
+    answer = connection.getresponse()
+    return answer.status, answer.read().decode()
+
+
+def comes_to_show(port: int, path: str, text: str) -> bool:
+    deadline = time.monotonic() + 60
+    while text not in fetch(port, path)[1]:
+        if time.monotonic() > deadline:
+            return False
+        time.sleep(0.2)
+    return True
+
+
+def test_mkdocs_serve_shows_the_portal_and_follows_a_record(county: Path, port: int):
+    assert "示范县村（居）务公开" in fetch(port, "")[1]
+    assert (county / "site-audit/index.html").is_file()
+    assert {fetch(port, path)[0] for path in ("site-audit/", "audit/", LEDGER)} == {404}
+
+    edit(county / LEDGER, SUMMARY, "购墨水和信封")
+    assert comes_to_show(port, PAGE, "购墨水和信封")
