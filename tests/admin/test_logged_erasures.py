@@ -111,11 +111,15 @@ def test_an_erased_receipt_leaves_the_server_s_private_repository(tmp_path_facto
     (receipt,) = server.root.glob("receipts/*/*.jpg")
     blob = server.git("hash-object", str(receipt))
     assert blob in private.git("cat-file", "--batch-all-objects", "--batch-check")
+    stale = shutil.copytree(server.root, server.folder / "stale")
     server.run("attach", "--erase", receipt.stem)
     server.commit()
 
     server.run("sync")
+    # A clone from before the erasure must not send the receipt again.
+    cunwu("sync", cwd=stale)
 
+    assert not list(stale.rglob(receipt.name))
     assert blob not in private.git("cat-file", "--batch-all-objects", "--batch-check")
 
 

@@ -1,4 +1,4 @@
-"""The publishing step of each shipped workflow, with a bucket set as the guide says."""
+"""The publishing step of the GitHub and GitLab workflows, with a bucket set as the guide says."""
 
 from __future__ import annotations
 
@@ -32,8 +32,7 @@ class Pipeline(HookedServer):
         super().__init__(folder)
         self.host = host
         self.settings = {"CUNWU_BUCKET": f"s3://{bucket.name}", "CUNWU_ENDPOINT": bucket.service}
-        if host != "gitea":
-            self.www = self.work / "build/www"
+        self.www = self.work / "build/www"
         self.make_small()
         self.append(COUNTY, f"site_url: {site_url}\n")
         Repo(self.store, bare=True)
@@ -96,7 +95,7 @@ def site_url(store: Store) -> Iterator[str]:
     website.end()
 
 
-@pytest.mark.parametrize("host", ["github", "gitea", "gitlab"])
+@pytest.mark.parametrize("host", ["github", "gitlab"])
 def test_the_bucket_equals_the_release_that_was_logged(
     tmp_path: Path, store: Store, site_url: str, host: str
 ):

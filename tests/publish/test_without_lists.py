@@ -93,3 +93,13 @@ def test_a_list_is_refused_until_a_sync_has_brought_its_repository(owner, clerk)
     output_of(clerk, "sync")
 
     output_of(clerk, *words)
+
+
+@pytest.mark.slow
+def test_a_damaged_receipt_is_reported_and_not_sent(owner):
+    private = Repo(owner.folder / "host/county-private.git", bare=True)
+    owner.attach().write_bytes(b"damaged")
+    commit(owner.root)
+
+    assert "损坏了，没有送出" in output_of(owner.root, "sync", code=1)
+    assert private.git("for-each-ref", "refs/receipts") == ""
