@@ -134,14 +134,13 @@ if [ "$kind" = system ]; then
     have_library libpango-1.0.so.0 || missing="$missing libpango-1.0-0"
     have_library libpangoft2-1.0.so.0 || missing="$missing libpangoft2-1.0-0"
     command -v ssh-keygen >/dev/null 2>&1 || missing="$missing openssh-client"
-    # What the site is served with, and what a thousand phones are played by.
+    # What the site is served with.
     [ -x /usr/sbin/nginx ] || missing="$missing nginx-light"
     [ -e /usr/share/nginx/modules/ngx_http_brotli_static_module.so ] ||
         missing="$missing libnginx-mod-http-brotli-static"
     [ -x /usr/bin/caddy ] || missing="$missing caddy"
     command -v openssl >/dev/null 2>&1 || missing="$missing openssl"
     command -v restic >/dev/null 2>&1 || missing="$missing restic"
-    command -v wrk >/dev/null 2>&1 || missing="$missing wrk"
     command -v zstd >/dev/null 2>&1 || missing="$missing zstd" # the benchmark packs a cache as GitHub does
     command -v curl >/dev/null 2>&1 || missing="$missing curl" # GitLab's pipeline asks the host with it
     # The machine that a site is sent to, played by this one.

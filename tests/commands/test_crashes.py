@@ -95,6 +95,7 @@ def test_a_server_whose_guard_crashes_says_by_its_status_that_it_has_not_judged(
     assert Outcome.NOT_JUDGED.line in done.stderr
 
 
+@pytest.mark.slow
 def test_a_crash_in_one_village_is_noted_for_the_script_until_a_build_succeeds(small, monkeypatch):
     with monkeypatch.context() as patch:
         patch.setattr("generator.publish.builder.village_builder.VillageBuilder.build", lambda *given: 1 / 0)

@@ -56,6 +56,7 @@ def county(tmp_path: Path) -> Path:
     return init_county(tmp_path / "county", *QINGXI)
 
 
+@pytest.mark.slow
 def test_a_new_county_ignores_only_the_stray_tables(county: Path):
     assert committed(county, STRAY + COMMITTED) == COMMITTED
 

@@ -85,6 +85,7 @@ def test_general_words_in_a_countys_own_list_accuse_nobody():
     assert [recognise_category(text, keywords) for text in ("付保洁员工资", "付值班报酬")] == ["环境卫生", ""]
 
 
+@pytest.mark.slow
 def test_wages_stay_as_written_and_under_a_closed_list_do_not_say_whose(root: Path):
     rows = [[text, None, 100, "工资"] for text in ("付保洁员", "付村干部", "付值班")]
     sheet = ledger(*rows, ["付护林员工资", None, 70, "工资福利"], more=("类别",))

@@ -130,6 +130,7 @@ def test_every_type_format_and_constraint_is_judged_as_frictionless_judges_it(da
 
 @given(st.data())
 @settings(max_examples=scaled(100))
+@pytest.mark.slow
 def test_a_key_is_repeated_or_missing_where_frictionless_says_so(data: st.DataObject):
     kind = data.draw(st.sampled_from(["string", "integer", "number", "date", "boolean"]))
     field = plain_field(kind, data.draw(st.sampled_from([{}, {"required": True}, {"unique": True}])))

@@ -46,6 +46,7 @@ def without_new_keys(today: object, released: object) -> object:
 
 
 @pytest.mark.parametrize("verb", ["verify", "items", "import", "check", "diff"])
+@pytest.mark.slow
 def test_a_verb_prints_the_json_that_it_printed_then(work: Path, verb: str):
     released = json.loads((HERE / "printed" / f"{verb}.json").read_bytes())
     today = json.loads((work / f"{verb}.json").read_bytes())
@@ -53,12 +54,14 @@ def test_a_verb_prints_the_json_that_it_printed_then(work: Path, verb: str):
     assert without_new_keys(today, released) == released
 
 
+@pytest.mark.slow
 def test_every_page_feed_and_download_keeps_its_address(work: Path):
     addresses = (HERE / "addresses.txt").read_text(encoding="utf-8").split()
 
     assert [address for address in addresses if not (work / "www/current" / address).is_file()] == []
 
 
+@pytest.mark.slow
 def test_the_built_in_layout_replaces_a_published_template_whose_macros_are_gone(work: Path):
     page = (work / "www/current/xi/finance/2026-03/index.html").read_text(encoding="utf-8")
 
@@ -67,6 +70,7 @@ def test_the_built_in_layout_replaces_a_published_template_whose_macros_are_gone
     assert 'data/finance-2026-03.csv" download' in page
 
 
+@pytest.mark.slow
 def test_upgrade_names_the_template_that_fails_and_keeps_it(tmp_path_factory: pytest.TempPathFactory):
     county = upgraded_county("e191634", tmp_path_factory)
     template = "site_config/theme/items/finance.html.j2"
@@ -85,6 +89,7 @@ def test_upgrade_reports_an_unpublished_template_that_fails_and_still_upgrades(t
     assert "items/finance.html.j2，第 1 行：模板有误" in done.stdout
 
 
+@pytest.mark.slow
 def test_the_log_goes_on_and_site_seal_and_history_verify(work: Path):
     done = cunwu("verify", work / "www/current", "--root", work / "county", "--head", "5e81efdf")
 

@@ -34,6 +34,7 @@ def published_text(county: Path) -> str:
     return "".join(path.read_bytes().decode(errors="replace") for path in (*files, *linked))
 
 
+@pytest.mark.slow
 def test_the_pages_mask_the_text_and_keep_the_rest(tmp_path_factory: pytest.TempPathFactory):
     county = upgraded_county(ENGLISH, tmp_path_factory)
 
@@ -45,6 +46,7 @@ def test_the_pages_mask_the_text_and_keep_the_rest(tmp_path_factory: pytest.Temp
 
 
 @pytest.mark.parametrize("release", PLACES)
+@pytest.mark.slow
 def test_upgrade_lists_each_place_with_the_way_to_purge_it(tmp_path_factory, release: str):
     report = upgrade_report(upgraded_county(release, tmp_path_factory))
 
@@ -70,6 +72,7 @@ def rename_file(repo: Repo) -> None:
 
 
 @pytest.mark.parametrize(("release", "remove"), [(ENGLISH, remove_descriptions), (CHINESE, rename_file)])
+@pytest.mark.slow
 def test_once_it_is_removed_no_correction_diff_or_comment_quotes_it(tmp_path: Path, release: str, remove):
     repo = unpack_county(release, tmp_path)
     base = repo.git("rev-parse", "HEAD")
@@ -89,6 +92,7 @@ def test_once_it_is_removed_no_correction_diff_or_comment_quotes_it(tmp_path: Pa
     assert quoted_in(published_text(repo.root)) == []
 
 
+@pytest.mark.slow
 def test_a_payee_stays_hidden_after_a_revealing_file_is_renamed(tmp_path: Path):
     repo = unpack_county(ENGLISH, tmp_path)
     fund = f"{LEDGERS}/2026-11 disability fund.csv"

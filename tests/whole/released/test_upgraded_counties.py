@@ -121,6 +121,7 @@ def test_upgrade_lists_the_published_texts_and_tallies_for_review(county: Path):
     assert {f"  {path.relative_to(county)}" for path in files} <= set(upgrade_report(county).splitlines())
 
 
+@pytest.mark.slow
 def test_a_purge_reaches_the_mirror_that_the_release_noted(tmp_path: Path):
     repo = unpack_county("0f269dcc", tmp_path)
     publish(repo)
@@ -246,6 +247,7 @@ def test_a_published_document_with_another_village_s_title_stays_online_with_a_n
     assert "这一行写的是别的村" in page(county, address)
 
 
+@pytest.mark.slow
 def test_a_withdrawal_stays_on_record_after_the_table_returns(tmp_path: Path):
     repo = unpack_county("172c05c", tmp_path)
     publish(repo)
@@ -269,6 +271,7 @@ def test_without_apply_it_names_the_records_that_will_not_pass_and_changes_nothi
     assert not repo.git("status", "--porcelain")
 
 
+@pytest.mark.slow
 def test_records_are_judged_by_the_schemas_that_the_upgrade_brings(tmp_path: Path):
     root = unpack_county("e191634", tmp_path).root
     # The first release's schema allows four digits.

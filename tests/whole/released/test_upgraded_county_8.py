@@ -114,6 +114,7 @@ def test_the_logged_title_threshold_and_template_are_changes_of_the_site(english
     }
 
 
+@pytest.mark.slow
 def test_nothing_changes_when_the_server_publishes_before_the_upgrade(tmp_path: Path):
     repo = unpack_county(CHINESE, tmp_path)
 
@@ -230,6 +231,7 @@ def test_an_edited_template_is_still_used(english_county: Path):
     assert "Ask the clerk to see the vouchers." in text(english_county, "en/oak", "finance/2026-08")
 
 
+@pytest.mark.slow
 def test_a_build_with_the_release_s_cache_reports_the_cached_error_again(tmp_path: Path):
     root = unpack_county(ENGLISH, tmp_path).root
     shutil.copytree(COUNTIES[ENGLISH] / "failed-build", root, dirs_exist_ok=True)

@@ -55,6 +55,7 @@ def to_sign(supervisor: Person) -> list[str]:
 
 
 @pytest.mark.parametrize("release", ["ca2d3983", "29364e62a"])
+@pytest.mark.slow
 def test_draft_table_posting_and_revert_are_finished_after_the_upgrade(work: Path):
     clerk, supervisor = start(work)
     (draft,) = set(re.findall(r'href="(/works/\w{16})"', clerk.get("/").html))

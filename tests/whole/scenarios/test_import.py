@@ -140,6 +140,7 @@ def test_a_mapping_is_given_once(root, tmp_path):
     assert "没有变化" in again.stdout
 
 
+@pytest.mark.slow
 def test_a_console_without_a_character_shows_its_number(root, tmp_path):
     wrong = save(
         tmp_path / "溪口村2026年3月财务收支.csv", text(changed([HEADING, *ENTRIES], 3, 8, "¥39左右"))

@@ -6,6 +6,8 @@ import json
 import subprocess
 from pathlib import Path
 
+import pytest
+
 from generator.core.values.publication_log import NAME as LOG
 from generator.publish.storage.release_folders import kept_releases
 from tests.support.cli import cunwu
@@ -96,6 +98,7 @@ def test_verify_reports_what_a_rollback_changed_and_when(published: Path):
     assert "只显示户数和合计的名单 1 份：和登记过的承诺核对了" in output
 
 
+@pytest.mark.slow
 def test_a_site_that_was_put_back_stays_for_three_nights_and_until_a_record_changes(published: Path):
     put_back(published)
     county = Repo(published / "county")
