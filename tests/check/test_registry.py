@@ -21,8 +21,9 @@ NOT_CHECKS = {
     "registry.check_resource",
     "registry.check_sequence",
     "registry.findings_of",
-    # It only marks the finding of another check.
+    # They only mark the finding of another check.
     "contradictions.as_contradiction",
+    "contradictions.unexplained",
     # They are steps of the listed checks Ballots, Contest, Continuity, copied_entries and unknown_openings.
     "ballots.seat_findings",
     "candidates.committee_findings",

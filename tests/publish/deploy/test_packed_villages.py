@@ -48,7 +48,11 @@ def store(system_tools: None, service: str) -> Iterator[Store]:
 def pipeline(tmp_path_factory: pytest.TempPathFactory, store: Store) -> Iterator[Pipeline]:
     """Yield a pipeline that has uploaded its site. That takes seconds, so each test continues the last."""
     website = start_website(store.service)
-    pipeline = Pipeline(as_first_made(tmp_path_factory, begin_pipeline))
+    with pytest.MonkeyPatch.context() as monkeypatch:
+        # Other modules start from the same saved state, and have no bucket.
+        monkeypatch.delenv("CUNWU_BUCKET")
+        monkeypatch.delenv("CUNWU_ENDPOINT")
+        pipeline = Pipeline(as_first_made(tmp_path_factory, begin_pipeline))
     pipeline.append(COUNTY, f"site_url: {website.address}/{store.name}/\n")
     set_office_phone(pipeline, "000-87650001")
     pipeline.send()
@@ -160,6 +164,6 @@ def test_an_expired_list_leaves_the_bucket_after_a_failed_upload_and_a_refused_c
     output = pipeline.deploy()
 
     assert "cunwu-status: not-published" in output
-    assert LISTED[0] not in store.text(LIST_PAGE)
+    assert not store.has_text(LISTED[0])
     pipeline.edit(COUNTY, "title: [\n", "")
     pipeline.send()

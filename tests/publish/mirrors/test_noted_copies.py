@@ -85,7 +85,7 @@ def test_the_night_takes_an_expired_list_out_of_every_copy(county, store, tmp_pa
 
         assert night.returncode == 0, night.stderr
         assert [reading.state for reading in examine_mirrors(county.root)] == [Health.GOOD] * 3
-    assert LISTED[0] not in store.text(LIST_PAGE)
+    assert not store.has_text(LISTED[0])
     assert not branch_has_names(county)
     assert release_files(county.www) == release_files(tmp_path / "far")
 
@@ -108,11 +108,11 @@ def test_a_bucket_that_starts_versioning_holds_no_lists(county, store):
 
     assert expired.returncode == 1
     assert "旧版本" in expired.stderr
-    assert LISTED[0] not in store.text(LIST_PAGE)
+    assert not store.has_text(LISTED[0])
     county.edit(COUNTY, "2026-10-06", "2026-09-25")
     deploy(county)
     assert any(LISTED[0].encode() in content for content in release_files(county.www).values())
-    assert LISTED[0] not in store.text(LIST_PAGE)
+    assert not store.has_text(LISTED[0])
 
 
 def test_a_branch_that_held_a_list_before_the_note_knew_of_forgetting_loses_it(county):
