@@ -12,14 +12,16 @@ from generator.admin.backups.make_backup import make_backup
 from generator.admin.server.server_state import read_state
 from generator.core.values.publication_log import LogKind, read_log
 from tests.support.cli import cunwu
+from tests.support.git.repositories import Repo
 from tests.support.publish.backed_up import BackedUp, running_server
 from tests.support.publish.hooked_server import COUNTY, LISTED
 from tests.support.publish.log_entries import next_entry
-from tests.support.publish.shown_county import LIST
+from tests.support.publish.shown_county import AUGUST, LIST
 
 pytestmark = pytest.mark.slow
 
 LIST_PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
+NAME = "欧阳某癸"
 
 
 @pytest.fixture
@@ -75,6 +77,20 @@ def test_an_erased_receipt_takes_the_earlier_backups_with_it_and_no_copy_brings_
     assert server.restore("--snapshot", earlier.name, "--no-newer-log").returncode == 3
     assert server.restore("--snapshot", earlier.name, "--log", server.kept).returncode == 0
     assert not list((server.folder / "srv").rglob(f"{receipt.stem}*"))
+
+
+def test_a_purge_takes_the_earlier_backups_with_it(server: BackedUp):
+    server.edit(AUGUST, "维修水渠", f"付{NAME}修渠")
+    server.push()
+    assert server.night().returncode == 0
+    (server.folder / "name").write_text(NAME, "utf-8")
+    purge_options = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", server.key)
+
+    server.run("privacy", "purge", "--value-from", server.folder / "name", *purge_options, "--yes", "--push")
+
+    (only,) = server.stored()
+    server.git("clone", "--quiet", str(only / "county.bundle"), str(only / "clone"))
+    assert NAME not in Repo(only / "clone").git("log", "--all", "--patch")
 
 
 def test_nothing_is_restored_while_the_history_lacks_a_purge_that_the_log_names(server: BackedUp):

@@ -181,7 +181,7 @@ def _all_text(report: ImportReport) -> str:
 
 @pytest.mark.parametrize(
     "heading",
-    ["身份证号", "联系电话"],
+    ["身份证号", "身份证号码（18位）", "银行账号", "一卡通账号", "联系电话", "家庭住址", "出生年月"],
 )
 def test_a_value_in_a_personal_column_appears_nowhere(root, heading):
     secrets = [identity(3), identity(4)]
@@ -257,8 +257,9 @@ def test_a_confirmed_mapping_is_remembered_for_the_next_month(root):
     assert report.placed[0].draft.records[2].meaning("类别") == "租赁收入"
 
 
-def test_a_county_or_township_mapping_applies_to_its_villages(root):
-    path = root / "mappings" / "_county.yaml"
+@pytest.mark.parametrize("file", ["_county.yaml", "dong/_township.yaml", "dong/xi.yaml"])
+def test_a_county_or_township_mapping_applies_to_its_villages(root, file):
+    path = root / "mappings" / file
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text('finance: {columns: {"借": "收入"}}\n', encoding="utf-8")
     renamed = [TITLE, ["借" if h == "收入" else h for h in HEADING], *ROWS]

@@ -23,7 +23,17 @@ def test_a_flat_document_is_read_too():
 
 @pytest.mark.parametrize(
     ("number", "shown", "amount"),
-    [(0, "-", "0.00"), (0, "", "0.00"), (234, "贰佰叁拾肆元整", "234.00")],
+    [
+        (30, "30.00万元", "300000.00"),
+        (3, "3.0千元", "3000.00"),
+        (300000, "30.0万元", "300000.00"),
+        (312345, "31.2万元", "312345.00"),
+        (1234.5, "¥1,234.50", "1234.50"),
+        (-5, "(5.00)", "-5.00"),
+        (0, "-", "0.00"),
+        (0, "", "0.00"),
+        (234, "贰佰叁拾肆元整", "234.00"),
+    ],
 )
 def test_an_amount_is_worth_what_its_cell_shows(number: float, shown: str, amount: str):
     reading = read(ods(changed(TABLE, 3, 7, (number, shown))))

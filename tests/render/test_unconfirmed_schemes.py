@@ -66,7 +66,11 @@ def test_a_harmless_scheme_needs_no_confirmation(county: SmallCounty, name, text
 
 @pytest.mark.parametrize(
     ("names", "file", "expected"),
-    [("", "2026-09.csv", (False, ["春风互助"])), (", names: {during: full}", "2026-09.csv", (True, []))],
+    [
+        ("", "2026-09.csv", (False, ["春风互助"])),
+        (", names: {during: full}", "2026-09.csv", (True, [])),
+        (", names: {during: full}", "2026-09--hiv.csv", (False, ["Hiv"])),
+    ],
 )
 def test_a_custom_item_shows_names_only_if_its_schema_says_so(county: SmallCounty, names, file, expected):
     county.write("schemas/help.yaml", CUSTOM.format(names=names))

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from generator.desk.pages.board.group_message import group_message
+from generator.render.answers.village_answers import item_answers
+from generator.render.portal.township_page import balance_of, newest_books
 from tests.support.pages.drawing import SmallCounty, draw, page_at
 
 
@@ -18,5 +20,8 @@ def test_neither_an_older_balance_nor_one_from_zero_takes_its_place(county: Smal
     assert "账上" not in loudspeaker
     for url in ("", "finance/2026-03/"):
         html = page_at(site, url).content
+        assert html.count("算不出结余") == 1
         assert "4,000" in html
         assert not any(figure in html for figure in ("9,100", "3,950", "13,050"))
+    assert {answer.value for answer in item_answers(village, "finance") if "balance" in answer.name} == {None}
+    assert balance_of(newest_books(village)) == ""

@@ -83,7 +83,7 @@ def test_no_edition_is_called_current_while_a_later_is_held_back(county: SmallCo
 
 @pytest.mark.parametrize(
     ("heading", "year"),
-    [("（征求意见稿）", 2021), ("（修订草案）", 2021)],
+    [("（征求意见稿）", 2021), ("（修订草案）", 2021), ("（草案）\n2026年3月1日村民会议通过", 2026)],
 )
 def test_a_draft_replaces_no_edition_until_it_is_adopted(county: SmallCounty, heading: str, year: int):
     adopt(county, "[扫路。]", 2021)

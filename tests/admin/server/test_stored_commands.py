@@ -31,13 +31,14 @@ from tests.support.cli import cunwu
 from tests.support.counties import written
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.privacy.generators import mobile
-from tests.support.publish.hooked_server import published_server
+from tests.support.publish.hooked_server import COUNTY, LISTED, published_server
 from tests.support.publish.office import LIST, Office, append, commit, git
-from tests.support.publish.shown_county import AUGUST, LEDGER
+from tests.support.publish.shown_county import AUGUST, LEDGER, SETTINGS
 from tests.support.sample import ROOT
 
 RELEASED_HOOKS = ROOT / "tests/whole/released/hooks/29364e62a"
 ENTRY_POINTS = {"generator.cli", "generator/scaffold/files/publish.sh"}
+LIST_PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 PURGE = ("--kind", "name", "--role", "县管理员", "--reason", "期满", "--unsigned", "--yes", "--push")
 
 
@@ -103,7 +104,7 @@ def hooks_reading(store: Path) -> HealthReading:
 
 
 @pytest.mark.slow
-def test_the_released_hooks_refuse_a_leak(
+def test_the_released_hooks_refuse_a_leak_and_remove_an_expired_list(
     tmp_path_factory: pytest.TempPathFactory,
 ):
     server = published_server(tmp_path_factory)
@@ -111,6 +112,17 @@ def test_the_released_hooks_refuse_a_leak(
     server.write(AUGUST, LEDGER.replace("维修水渠", f"电话{mobile(Random(23))}"))
     server.commit()
     assert "有手机号码" in server.attempt("origin", "main").stderr
+    server.follow()
+    assert LISTED[0] in server.page(LIST_PAGE)
+    server.write(COUNTY, SETTINGS.replace("2026-09-25", "2026-10-20"))
+    server.commit()
+    # The date reaches the server without a push, so that only the nightly job can publish.
+    server.git("--git-dir", str(server.store), "fetch", "--quiet", str(server.root), "main:main")
+
+    night = server.night()
+
+    assert night.returncode == 0, night.stdout
+    assert LISTED[0] not in server.page(LIST_PAGE)
 
 
 @pytest.mark.slow

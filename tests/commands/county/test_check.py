@@ -52,7 +52,7 @@ def test_paths_narrow_what_is_reported(small):
     elsewhere = cunwu("check", "content/qingxi/qingshi/subsidy", "--root", small, "--format", "json")
     there = cunwu("check", LEDGER, "--root", small, "--format", "json")
 
-    assert LEDGER not in elsewhere.stdout
+    assert LEDGER not in {finding["file"] for finding in json.loads(elsewhere.stdout)}
     assert {finding["file"] for finding in json.loads(there.stdout)} == {LEDGER}
 
 

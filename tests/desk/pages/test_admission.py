@@ -75,7 +75,10 @@ def far(tmp_path: Path) -> Repo:
     return far
 
 
-def test_a_clerk_alone_gets_no_reviewer_and_publishes_nothing(clerk, county):
+@pytest.mark.parametrize("has_reviewer", [False, True])
+def test_a_clerk_alone_gets_no_reviewer_and_publishes_nothing(clerk, county, has_reviewer):
+    if has_reviewer:
+        enrolled(clerk)
     hand_in(clerk, clerk.put_in("账.csv", ledger()))
     address, head = waiting(clerk), git(county, "rev-parse", "main")
 

@@ -186,11 +186,15 @@ def test_the_draft_and_the_original_of_a_list_go_when_its_display_has_ended(desk
     assert stored(desk) == [2, 0]
 
 
+@pytest.mark.parametrize("repository", [".", "lists"])
 @in_county(lean_git_county)
-def test_a_purge_takes_every_draft_original_and_cache_once_and_the_owner_is_told(county, tmp_path):
-    top = tmp_path / "lists"
-    (county / "content_private").rename(top)
-    (county / "content_private").symlink_to(top)
+def test_a_purge_takes_every_draft_original_and_cache_once_and_the_owner_is_told(
+    county, tmp_path, repository
+):
+    top = county if repository == "." else tmp_path / "lists"
+    if top != county:
+        (county / "content_private").rename(top)
+        (county / "content_private").symlink_to(top)
     desk = Desk(county, tmp_path / "home")
     clerk, neighbour = desk.person("clerk"), desk.person("clerk", ZHUYUAN)
     draft = work_of(clerk.put_in("账.csv", ledger()))

@@ -84,14 +84,7 @@ def test_every_route_has_a_right_or_belongs_to_the_desk_of_one_pc(desk):
 
 
 @pytest.mark.parametrize(
-    ("role", "place"),
-    [
-        *product(READERS, [QINGSHI]),
-        ("township", ZHUYUAN),
-        ("auditor", ZHUYUAN),
-        ("administrator", "."),
-        ("nobody", "."),
-    ],
+    ("role", "place"), [*product(READERS, (QINGSHI, ZHUYUAN)), ("administrator", "."), ("nobody", ".")]
 )
 @in_county(lean_git_county)
 def test_a_role_gets_through_exactly_the_routes_granted_to_it(desk, role, place):

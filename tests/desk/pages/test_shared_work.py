@@ -52,8 +52,11 @@ def test_only_an_auditor_sees_the_accounts_that_handed_in_and_approved(desk, cou
 
     supervisor.post(review, APPROVE)
 
-    assert "提交账号：王秀英 · 审核账号：李桂兰" in desk.person("auditor").get(review).text
-    assert "王秀英" not in supervisor.get(review).text
+    auditor = desk.person("auditor")
+    township = desk.person("township", "qingxi")
+    for address in (review, review.replace("review", "done")):
+        assert "提交账号：王秀英 · 审核账号：李桂兰" in auditor.get(address).text
+        assert "王秀英" not in township.get(address).text + supervisor.get(address).text
     assert not re.search("王秀英|李桂兰", git(county, "log", "--all", "--patch", "--format=fuller"))
 
 

@@ -227,17 +227,26 @@ def test_a_purge_of_the_lists_leaves_nothing_in_the_desks_clone(county: Publishi
     assert county.submission(handed.name).state is SubmissionStatus.RETURNED
 
 
-def test_a_submission_that_the_purge_never_saw_is_emptied_and_returned(county: Publishing):
-    county.push_by_hand("README.md", VALUE.encode(), is_list=True)
-    table = county.shorter_list()
+@pytest.mark.parametrize(("is_list", "arrives_meanwhile"), [(False, True), (True, False)])
+def test_a_submission_that_the_purge_never_saw_is_emptied_and_returned(
+    county: Publishing, is_list: bool, arrives_meanwhile: bool
+):
+    keeper, server = (county.keeper_lists, county.server_lists) if is_list else (county.keeper, county.server)
+    county.push_by_hand("README.md", VALUE.encode(), is_list=is_list)
+    table = county.shorter_list() if is_list else county.desk.table()
     handed = county.desk.hand_in(replace(table, content=with_value(table.content)))
-    purge(county, county.keeper_lists)
+    clone = county.lists if is_list else county.desk.repo
+    purge(county, keeper)
+    if arrives_meanwhile:
+        clone.git("push", "--quiet", "origin", handed.name)
 
     assert county.settle() == ""
 
-    assert county.submission(handed.name).state is SubmissionStatus.RETURNED
-    assert VALUE not in county.server_lists.git("log", "--patch", "--all")
-    assert not holds_value(county.lists)
+    returned = county.submission(handed.name)
+    assert returned.state is SubmissionStatus.RETURNED
+    assert "再交一次" in returned.answer
+    assert VALUE not in server.git("log", "--patch", "--all")
+    assert not holds_value(clone)
     desk = Desk(county.desk.root, county.desk.home)
     assert desk.person("clerk").get(f"/done/{submission_slug(handed.name)}").status == 200
 

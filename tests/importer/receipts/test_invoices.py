@@ -233,8 +233,8 @@ def test_a_shops_invoice_is_attached_at_once_without_its_telephone(root: Path, t
 
 @pytest.mark.parametrize(
     ("content", "is_whole"),
-    [(older_pdf(), True), (older_pdf(seller="田□香"), False)],
-    ids=["firms", "unread seller"],
+    [(older_pdf(), True), (older_pdf(seller="田□香"), False), (invoice_pdf(buyer="田桂香（个人）"), False)],
+    ids=["firms", "unread seller", "private buyer"],
 )
 def test_only_an_invoice_that_is_known_to_name_no_person_is_shown_whole(content: bytes, is_whole: bool):
     (file,), _findings = invoice_files([UploadedFile("a.pdf", content, "发票")])

@@ -190,15 +190,21 @@ with unittest.mock.patch({place!r}, lambda *given, **named: os.kill(os.getpid(),
 """
 
 
-def test_a_kill_after_the_switch_leaves_a_whole_site_and_the_script_says_so(county, tmp_path):
+@pytest.mark.parametrize(
+    ("step", "outcome", "words"),
+    [("activate", Outcome.NOT_PUBLISHED, OLD), ("prune_releases", Outcome.UNLOGGED, NEW)],
+    ids=["before the switch", "after the switch"],
+)
+def test_a_kill_leaves_a_whole_site_and_the_script_tells_which(county, tmp_path, step, outcome, words):
     county.correct()
-    (tmp_path / "killed.py").write_text(_KILLED.format(place=f"{RELEASE}.prune_releases"), "utf-8")
+    (tmp_path / "killed.py").write_text(_KILLED.format(place=f"{RELEASE}.{step}"), "utf-8")
 
     process = county.start_script(str(tmp_path / "killed.py"))
     output = process.communicate()[0]
 
-    assert (read_outcome(output.splitlines()), process.returncode) == (Outcome.UNLOGGED, 1)
-    assert NEW in county.page(MONTH)
+    assert (read_outcome(output.splitlines()), process.returncode) == (outcome, 1)
+    assert words in county.page(MONTH)
+    assert ("没有发布" in output) == (words == OLD)
     county.git("reset", "--quiet", "--hard")  # as the hook does
     county.verify()
     county.must_catch_up()

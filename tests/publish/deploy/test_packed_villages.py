@@ -46,7 +46,10 @@ def store(system_tools: None, service: str) -> Iterator[Store]:
 
 @pytest.fixture(scope="module")
 def pipeline(tmp_path_factory: pytest.TempPathFactory, store: Store) -> Iterator[Pipeline]:
-    """Yield a pipeline that has uploaded its site. That takes seconds, so each test continues the last."""
+    """Yield a pipeline that has uploaded its site. That takes seconds, so the tests share it.
+
+    They may run in any order, so each must end with a run that published.
+    """
     website = start_website(store.service)
     with pytest.MonkeyPatch.context() as monkeypatch:
         # Other modules start from the same saved state, and have no bucket.
@@ -73,6 +76,10 @@ def push_to_other_village(pipeline: Pipeline) -> None:
     pipeline.send()
 
 
+def unchanged_village(store: Store) -> dict[str, bytes]:
+    return {key: content for key, content in store.site().items() if key.startswith("qingshi/")}
+
+
 def damage_pack(pipeline: Pipeline) -> Path:
     """Damage the unchanged village's pack and return it: a run that opens the pack must write a new one."""
     root_hash = json.loads((pipeline.work / MANIFEST).read_bytes())["root"]
@@ -82,7 +89,7 @@ def damage_pack(pipeline: Pipeline) -> Path:
 
 
 def test_an_unchanged_village_is_not_unpacked_and_its_files_stay_in_the_bucket(pipeline, store):
-    before = store.paths()
+    before = unchanged_village(store)
     push_to_other_village(pipeline)
     pack = damage_pack(pipeline)
 
@@ -90,7 +97,8 @@ def test_an_unchanged_village_is_not_unpacked_and_its_files_stay_in_the_bucket(p
 
     assert pack.read_bytes() == DAMAGED
     assert "修剪竹" in store.text(PAGE.replace("qingshi", "zhuyuan"))
-    assert set(before) <= set(store.paths())
+    assert PAGE in before
+    assert unchanged_village(store) == before
     assert VILLAGE not in read_log((pipeline.work / LOG).read_bytes())[0][-1].shown
     # The release lacks the village's pages, so no later run may find it.
     assert not list(pipeline.www.rglob("manifest.json"))
@@ -107,16 +115,18 @@ def test_the_nightly_run_replaces_a_damaged_pack_and_a_lost_page(pipeline, store
     assert PAGE in store.paths()
 
 
-def test_a_village_whose_cache_does_not_match_the_seal_is_built_again(pipeline):
+def test_a_village_whose_cache_does_not_match_the_seal_is_built_again(pipeline, store):
+    before = unchanged_village(store)
     push_to_other_village(pipeline)
     pack = damage_pack(pipeline)
     file = pipeline.work / SHOWN
     # The file stays valid, so only its hash shows the change.
     file.write_bytes(file.read_bytes().replace(b"2026", b"2025", 1))
 
-    pipeline.deploy()
+    assert "cunwu-status: published" in pipeline.deploy()
 
     assert pack.read_bytes() != DAMAGED
+    assert unchanged_village(store) == before
 
 
 def test_an_unchanged_village_is_scanned_when_the_rules_become_stricter(pipeline):
@@ -138,7 +148,7 @@ def test_no_village_stays_packed_for_a_bucket_that_was_emptied(pipeline, store):
     assert villages_in_bucket(empty, config, release) == set()
 
 
-def test_wrong_keys_log_nothing(pipeline, failing):
+def test_wrong_keys_log_nothing_and_the_next_run_publishes(pipeline, failing):
     log = (pipeline.root / LOG).read_bytes()
     push_to_other_village(pipeline)
 
@@ -146,6 +156,8 @@ def test_wrong_keys_log_nothing(pipeline, failing):
 
     assert "cunwu-status: not-published" in output
     assert (pipeline.root / LOG).read_bytes() == log
+    pipeline.check_out()
+    assert "cunwu-status: published" in pipeline.deploy()
 
 
 def test_an_expired_list_leaves_the_bucket_after_a_failed_upload_and_a_refused_commit(
@@ -165,5 +177,7 @@ def test_an_expired_list_leaves_the_bucket_after_a_failed_upload_and_a_refused_c
 
     assert "cunwu-status: not-published" in output
     assert not store.has_text(LISTED[0])
+    assert PAGE in store.paths()
     pipeline.edit(COUNTY, "title: [\n", "")
     pipeline.send()
+    assert "cunwu-status: published" in pipeline.deploy()

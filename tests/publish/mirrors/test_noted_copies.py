@@ -87,7 +87,7 @@ def test_the_night_takes_an_expired_list_out_of_every_copy(county, store, tmp_pa
         assert [reading.state for reading in examine_mirrors(county.root)] == [Health.GOOD] * 3
     assert not store.has_text(LISTED[0])
     assert not branch_has_names(county)
-    assert release_files(county.www) == release_files(tmp_path / "far")
+    assert store.site() == release_files(county.www) == release_files(tmp_path / "far")
 
 
 def test_a_refused_bucket_is_not_noted(county, store):
@@ -108,6 +108,7 @@ def test_a_bucket_that_starts_versioning_holds_no_lists(county, store):
 
     assert expired.returncode == 1
     assert "旧版本" in expired.stderr
+    assert store.site() == release_files(county.www)
     assert not store.has_text(LISTED[0])
     county.edit(COUNTY, "2026-10-06", "2026-09-25")
     deploy(county)

@@ -30,6 +30,7 @@ def test_a_worker_stages_no_list_and_a_publication_puts_its_files_in_place(tmp_p
     assert all(key.startswith(STAGED) for key in waiting)
     assert (root / "site/qingshi/index.html").read_bytes() in waiting.values()
     assert (root / "site/qingshi/subsidy/2026Q3--elderly/index.html").read_bytes() not in waiting.values()
+    assert [key for key, answer in store.objects().items() if answer["CacheControl"] == "no-store"] == []
 
     done = cunwu("publish", tmp_path / "www", "--bucket", address, "--endpoint", store.service, cwd=root)
 

@@ -184,7 +184,7 @@ def first_of(work: Path) -> tuple[int, tuple[str, str]]:
     return code, findings[0]
 
 
-@pytest.mark.parametrize("field", ["before", "as_of", "site", "changes"])
+@pytest.mark.parametrize("field", ["number", "before", "kind", "as_of", "engine", "site", "changes"])
 def test_a_holder_of_the_repository_cannot_change_a_field_of_the_newest_line(copy: Path, field: str):
     for log in (copy / "www" / "current" / LOG, copy / "county" / LOG):
         first, second = log.read_text(encoding="utf-8").splitlines(keepends=True)
@@ -298,6 +298,7 @@ def test_personal_data_in_a_page_that_matches_its_manifest_is_not_published(
     assert "手机号" in next(line for line in done.output.splitlines() if "xi/index.html" in line)
     assert number not in done.output
     assert (copy / "www/current").resolve() == before
+    assert not [path for path in (copy / "www/villages").iterdir() if path.name.startswith(".")]
 
 
 def test_a_stray_file_is_left_where_it_lies(copy: Path):

@@ -9,6 +9,7 @@ import pytest
 
 from generator.compare.changes.rows.file_diff import compare_versions
 from generator.core.config.county_config import load_config
+from generator.core.values.shown_records import READER_EDITION
 from generator.read.documents.document_keys import field_for, names_list
 from generator.read.record_path import parse_record_path
 from tests.support.counties import ROOT, sample_config
@@ -42,15 +43,24 @@ def test_the_comment_on_each_part_begins_with_its_key(name: str):
     ]
 
 
-def test_a_document_is_read_as_when_it_was_first_published(tmp_path: Path):
-    text = "选举日: 2026-04-18\n選民名單公布日: 2026-04-10\n候选人: {甲春: 421, 乙夏: 251}\n"
+@pytest.mark.parametrize(("edition", "code"), [("2", "extra-unshown"), (READER_EDITION, "gap-short")])
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"date: 2026-04-18\nDate voter list was published: 2026-04-10\n{CANDIDATES}",
+        "选举日: 2026-04-18\n選民名單公布日: 2026-04-10\n候选人: {甲春: 421, 乙夏: 251}\n",
+    ],
+)
+def test_a_document_is_read_as_when_it_was_first_published(
+    tmp_path: Path, text: str, edition: str, code: str
+):
     county = SmallCounty(tmp_path)
     county.put(FILE, text)
-    county.log_as_published(FILE, edition="2")
+    county.log_as_published(FILE, edition=edition)
 
     (election,) = county.book().items["election"]
 
-    assert [finding.code for finding in election.findings] == ["extra-unshown"]
+    assert [finding.code for finding in election.findings] == [code]
 
 
 @pytest.mark.parametrize(

@@ -40,7 +40,14 @@ def test_a_slip_drops_nothing_however_it_is_saved(drops: Drops):
 
 @pytest.mark.parametrize(
     ("old", "new"),
-    [("冉启槐", "冉某"), (LEDGER, "")],
+    [
+        ("冉启槐", "冉某"),
+        ("冉启槐", "冉**"),
+        ("冉启槐", ""),
+        ("502", "***"),
+        ("ab" * 32, "cd" * 32),
+        (LEDGER, ""),
+    ],
 )
 def test_one_masked_text_or_other_receipt_is_dropped(drops: Drops, old: str, new: str):
     assert drops("finance", LEDGER, LEDGER.replace(old, new, 1).encode())

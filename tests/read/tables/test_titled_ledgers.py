@@ -58,11 +58,20 @@ def closings(ledger: Resource) -> dict[str, int | None]:
     return {"/".join(flow.series): flow.closing and int(flow.closing) for flow in flows_of(ledger)}
 
 
-def test_a_title_names_the_book(tmp_path: Path):
-    title = "收支明细\n含二组代管的款项"
+@pytest.mark.parametrize(
+    ("title", "book"),
+    [
+        ("现金日记账", "集体/现金"),
+        ("二组2026年10月收支明细", "二组/未分账户"),
+        ("股份经济合作社专户收支明细", "股份经济合作社/专户"),
+        ("现金及银行存款收支明细", "集体/未分账户"),
+        ("收支明细\n含二组代管的款项", "集体/未分账户"),
+    ],
+)
+def test_a_title_names_the_book(tmp_path: Path, title: str, book: str):
     county = county_with(tmp_path, {"2026-10": f"{title}\n{OCTOBER}"})
 
-    assert closings(last_ledger(county)) == {"集体/未分账户": 5500}
+    assert closings(last_ledger(county)) == {book: 5500}
 
 
 def test_the_name_of_the_file_outranks_a_title_that_was_copied(tmp_path: Path):

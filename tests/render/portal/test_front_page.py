@@ -76,7 +76,9 @@ def test_townships_are_folded_where_their_villages_would_push_the_news_away(conf
     assert drawn(config, summaries, {}.get).count("<section><details>") == folds
 
 
-@pytest.mark.parametrize(("rate", "expected"), [("100.00", [("100", False)]), ("待定", [])])
+@pytest.mark.parametrize(
+    ("rate", "expected"), [("50.00", [("50", True)]), ("100.00", [("100", False)]), ("待定", [])]
+)
 def test_a_scheme_shows_its_lowest_rate_unless_the_table_is_held_back(county: SmallCounty, rate, expected):
     county.write(
         "content/_county/subsidy_standard/2026.csv", f"{RATES}2,高龄津贴,八十岁,{rate},月,1号,民政局\n"

@@ -22,9 +22,17 @@ def project(name: str, builder="", start="", state="停工") -> str:
 @pytest.mark.parametrize(
     ("before", "after", "count"),
     [
+        (lease("二组鱼塘"), lease("十二组鱼塘"), 2),
+        (lease("1号门面"), lease("11号门面"), 2),
         (lease("十二组鱼塘"), lease("12组鱼塘"), 1),
+        (lease(), lease(tenant="乙某"), 2),
+        (lease(), lease(start="2026-01-01"), 2),
+        (lease(), lease(rent="550"), 1),
+        (lease(start=""), lease(start="", rent="550"), 2),
+        (lease("东山林地"), lease("西山林地", rent="550"), 2),
         (lease(), lease("村东鱼塘"), 1),
         (lease(key="2024-01"), lease(key="2024-01", tenant="乙某"), 1),
+        (lease(key="2024-01"), lease("门面", key="2024-01", tenant="乙某"), 2),
     ],
 )
 def test_a_contract_goes_on_only_where_nothing_contradicts(county: SmallCounty, before, after, count: int):
@@ -51,8 +59,8 @@ def test_a_project_whose_number_another_has_taken_is_named(county: SmallCounty, 
 
 @pytest.mark.parametrize(
     ("end", "let_next", "is_missed"),
-    [("2028-12-31", "鱼塘", True), ("2025-12-31", "门面", True)],
-    ids=["still running", "not let again"],
+    [("2025-12-31", "鱼塘", False), ("2028-12-31", "鱼塘", True), ("2025-12-31", "门面", True)],
+    ids=["ran out and let again", "still running", "not let again"],
 )
 def test_a_lease_is_missed_unless_it_ran_out_and_was_let_again(county: SmallCounty, end, let_next, is_missed):
     put(county, "contracts/2025", lease(end=end))

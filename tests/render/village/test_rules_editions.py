@@ -74,7 +74,12 @@ def test_no_page_calls_either_of_two_editions_of_one_date_the_latest(county: Sma
 
 @pytest.mark.parametrize(
     ("head", "is_latest"),
-    [("名称: 村规民约实施细则", False), ("名称: 村规民约\n施行日期: 2026-02-30", False)],
+    [
+        ("名称: 红白理事会章程", True),
+        ("名称: 红白理事会章程\n施行日期: 2026-02-30", True),
+        ("名称: 村规民约实施细则", False),
+        ("名称: 村规民约\n施行日期: 2026-02-30", False),
+    ],
 )
 def test_rules_are_called_the_latest_unless_a_later_file_may_be_their_revision(
     county: SmallCounty, head: str, is_latest: bool

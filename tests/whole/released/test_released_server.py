@@ -78,3 +78,4 @@ def test_the_oldest_server_publishes_before_and_after_it_is_installed_again(tmp_
     assert Outcome.PUBLISHED.line in after
     assert "又又维修水渠" in office.page(MONTH)
     assert office.page(LOG).count("\n") == 3
+    office.shell(f"git pull --rebase; cunwu verify {office.www}/current --all")

@@ -63,7 +63,7 @@ MARKUP = (
 )
 
 
-@pytest.mark.parametrize("text", ["=1+1", "\t=1+1", "\r=1+1", "＝1+1"])
+@pytest.mark.parametrize("text", FORMULAS)
 def test_a_spreadsheet_formula_is_refused_as_a_cell(tmp_path: Path, text: str):
     root = county_at(tmp_path)
     quoted = '"' + text.replace('"', '""') + '"'

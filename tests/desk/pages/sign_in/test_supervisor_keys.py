@@ -40,7 +40,8 @@ def change(desk: Desk, person: Person, act: str):
     return desk.person("administrator").post(f"/accounts/{account_of(desk, person).number}", {"act": act})
 
 
-def test_a_key_is_retired_at_once_and_its_signatures_still_verify(desk, county):
+@pytest.mark.parametrize(("act", "reason"), [("close", "停用了账号"), ("reset", "重设了密码")])
+def test_a_key_is_retired_at_once_and_its_signatures_still_verify(desk, county, act, reason):
     (county / "site_config/people.yaml").write_text(PEOPLE, encoding="utf-8")
     with (county / "site_config/county.yaml").open("a", encoding="utf-8") as settings:
         settings.write("sign_off: required\n")
@@ -52,14 +53,14 @@ def test_a_key_is_retired_at_once_and_its_signatures_still_verify(desk, county):
     supervisor.post(waiting(supervisor), {"act": "pass", "passphrase": PASSWORD})
     approval, signer = git(county, "rev-parse", "main").strip(), account_of(desk, supervisor).signer
 
-    change(desk, supervisor, "close")
+    change(desk, supervisor, act)
 
     assert (listed(county), keys_at(desk), (county / TARGET).is_file()) == ([], [], True)
     setting = f"gpg.ssh.allowedSignersFile={county / 'site_config/allowed_signers'}"
     assert git(county, "-c", setting, "log", "-1", "--format=%G? %GS", approval) == f"G {signer}\n"
     history = git(county, "log", "--patch", f"{start}..main")
     assert "批准: 县管理员的邀请" in history
-    assert "停用了账号" in history
+    assert reason in history
     assert "laozhao" not in history
     assert check_push(county, start, "main", "desk", is_desk=True) == []
     assert [finding.code for finding in check_push(county, start, "main", "desk")] == ["user-unknown"]

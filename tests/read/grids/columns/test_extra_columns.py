@@ -27,6 +27,9 @@ def test_a_record_is_the_same_with_a_column_too_many(column: str, reminders: lis
 @pytest.mark.parametrize(
     ("column", "error"),
     [
+        ("身份证号 甲 乙", (1, "header-personal")),
+        ("报销 0 20", (1, "header-unknown")),
+        ("情况 已收 未付", (1, "header-unknown")),
         ("审批意见 同意 不同意", (1, "header-unknown")),
         ("类型 支出 支出", (1, "header-unknown")),
         ("currency CNY USD", (1, "header-unknown")),
