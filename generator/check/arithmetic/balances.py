@@ -125,13 +125,10 @@ class PeriodBalance(Check):
         _require_amounts(item, () if self.kind else _BALANCE_ROLES)
 
     def check(self, rows: CheckedRows) -> Iterator[Finding]:
-        """Yield a finding where opening + income − expense is not the closing.
-
-        ``moved`` is the net amount of transfers between accounts, which are neither income nor expense.
-        """
+        """Yield a finding where opening + income − expense is not the closing."""
         schema = rows.table.schema
         for flow in (flow for flow in self.flows(rows.table) if isinstance(flow, Flow)):
-            computed = flow.opening + flow.income - flow.expense + flow.moved
+            computed = flow.opening + flow.income - flow.expense
             if computed != flow.closing:
                 yield Finding.of(
                     "period-balance",

@@ -173,6 +173,25 @@ def test_a_statement_follows_the_ledger_that_it_sums_up(books: Books):
     assert books.needing_reason() == ["2026-01"]
 
 
+def test_a_closing_that_no_ledger_gives_moves_as_far_as_its_opening(books: Books):
+    statement = (
+        "行次,主体,类别,项目,金额,说明\n1,村集体,上期结余,银行,{0},\n2,村集体,上期结余,合计,{0},\n"
+        "3,村集体,收入,合计,0,\n4,村集体,支出,维修养护,{1},\n5,村集体,支出,合计,{1},\n"
+        "6,村集体,本期结余,银行,{2},\n7,村集体,本期结余,合计,{2},\n"
+    ).format
+    folder = books.month(1).parents[1] / "finance_summary"
+    folder.mkdir()
+    first, second = folder / "2025Q1.csv", folder / "2025Q2.csv"
+    first.write_bytes(statement(5000, 320, 4680).encode())
+    second.write_bytes(statement(4680, 80, 4600).encode())
+    books.publish("2026-04-01", "初稿")
+    first.write_bytes(statement(5000, 230, 4770).encode())
+
+    books.carry("--yes")
+
+    assert second.read_bytes() == statement(4770, 80, 4690).encode()
+
+
 def test_a_statement_follows_the_one_before_unless_its_own_closing_is_wrong(books: Books):
     text = "项目,金额\n期初余额,{}\n收入,70\n期末余额,{}\n".format
     files = [books.month(1).with_name(f"2025Q{quarter}.csv") for quarter in (1, 2, 3)]

@@ -51,6 +51,15 @@ def test_a_formula_that_is_typed_into_a_cell_is_refused_too(clerk: Clerk):
     assert "表格软件会把它看成公式" in page.text
 
 
+def test_a_ledger_with_a_wrong_balance_is_compared_from_the_balance_before_its_first_payment(clerk: Clerk):
+    payment = "001,2026-10-05,记-001,修水渠,村集体,银行,维修养护,,1200.00,8800.00,"
+    mistyped = "002,2026-10-09,记-002,电费,村集体,银行,办公费用,,300.00,8400.00,"
+
+    page = clerk.put_in("账.csv", ledger(payment, mistyped))
+
+    assert "10,000.00" in page.text
+
+
 def test_a_cell_or_a_name_is_text_and_never_markup(clerk: Clerk):
     page = clerk.put_in(
         "<b>账.csv", ledger(OPENING, INCOME.replace("收鱼塘承包费", "<img src=x onerror=y>"), EXPENSE)
