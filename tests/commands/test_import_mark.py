@@ -70,8 +70,9 @@ def test_a_sheet_without_findings_gets_no_copy(root, tmp_path):
     assert not (tmp_path / "改").exists()
 
 
-def test_copies_do_not_lie_among_the_records(root, wrong):
-    done = cunwu("import", wrong, "--root", root, "--mark", root / "content" / "dong")
+@pytest.mark.parametrize("records", ["content", "content_private"])
+def test_copies_do_not_lie_among_the_records(root, wrong, records):
+    done = cunwu("import", wrong, "--root", root, "--mark", root / records / "dong")
 
     assert done.returncode == 2
     assert "不能放进" in done.stderr

@@ -6,6 +6,7 @@ from datetime import date
 
 import pytest
 
+from generator.desk.pages.board.group_message import group_message
 from generator.render.answers.editions import current_edition
 from generator.render.answers.village_answers import item_answers, item_lead
 from generator.render.data.lookups.articles import shown_articles
@@ -44,6 +45,18 @@ def test_chapters_keep_their_own_numbers(county: SmallCounty, articles: str):
         ("a2", "第二章 卫生 第一条", "扫路。"),
         ("a3", "第二章 卫生 第二条", "拴狗。"),
     ]
+
+
+@pytest.mark.parametrize(("article", "is_quoted"), [("拴狗。", True), ("由村民张建国负责。", False)])
+def test_the_group_message_quotes_no_article_if_one_names_a_person(
+    county: SmallCounty, article: str, is_quoted: bool
+):
+    adopt(county, f"[扫路。, {article}]")
+    village = county.book(TODAY)
+
+    text = group_message(village, village.items["village_rules"][0], "").text
+
+    assert ("扫路。" in text, article in text) == (is_quoted, is_quoted)
 
 
 def test_eighty_articles_keep_their_style_under_a_table_of_chapters(county: SmallCounty):

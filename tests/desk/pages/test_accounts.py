@@ -224,6 +224,16 @@ def test_a_new_password_takes_the_old_one_and_ends_the_other_sessions(desk):
     assert [phone.sign_in(clerk.name, text).status for text in (PASSWORD, OTHER_PASSWORD)] == [401, 302]
 
 
+def test_five_wrong_passwords_stop_a_change_of_password(desk):
+    clerk = desk.person("clerk")
+    form = {"password": OTHER_PASSWORD, "again": OTHER_PASSWORD}
+
+    statuses = [clerk.post("/account", form | {"current": "wrong"}).status for _ in range(5)]
+
+    assert statuses == [422] * 5
+    assert clerk.post("/account", form | {"current": PASSWORD}).status == 429
+
+
 @pytest.mark.parametrize("address", ["http://tianbao.example.invalid", "https://other.example.invalid"])
 def test_the_desk_answers_only_at_its_own_encrypted_address(desk, address):
     assert desk.browser().client.get("/sign-in", base_url=address).status_code == 403

@@ -18,6 +18,7 @@ from generator.core.values.finding import SetupError
 from generator.importer.receipts.attach_receipts import (
     FILE_LIMIT,
     AttachResult,
+    FileGuard,
     ReceiptTarget,
     UploadedFile,
     attach_files,
@@ -138,6 +139,16 @@ def test_a_changed_picture_is_restored_by_attaching_it_again(tmp_path: Path):
     attached(root, spot_in(root, ROW), offer())
 
     assert path.read_bytes() == good
+
+
+def test_an_oversized_picture_is_refused_instead_of_being_cleaned(tmp_path: Path):
+    guard = FileGuard(load_config(county_at(tmp_path)), frozenset(), AS_OF)
+    upload = UploadedFile("a.jpg", photograph().ljust(FILE_LIMIT + 1, b"\0"), "发票")
+
+    checked = guard.check(upload, covers=False)
+
+    assert [finding.code for finding in checked.findings] == ["attach-too-large"]
+    assert not checked.content
 
 
 @dataclass(frozen=True)
