@@ -168,5 +168,7 @@ def test_a_backup_has_the_published_version_until_it_expires(county: County, tmp
     with as_published(county.lists.root, stage / "published-lists") as restored:
         assert (restored / LIST).read_bytes() == county.first
         assert (restored / SALT).read_bytes() == county.salt
+    drop_expired(stage, {f"lists/{LIST}": "2026-01-25"}, date(2026, 1, 25))
+    assert list(stage.rglob("*.csv"))
     drop_expired(stage, {f"lists/{LIST}": "2026-01-25"}, date(2026, 1, 26))
     assert not list(stage.rglob("*.csv"))

@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from generator.commands.common_options import effective_date
+from generator.publish.builder.posters.expired_posters import clear_posters
 from tests.support.cli import cunwu
 from tests.support.counties import ROOT, changed, county_at, lean
 
@@ -104,3 +105,12 @@ def test_posters_with_names_are_cleared_away_and_not_printed_again(root: Path, t
     assert "只印户数和合计" in again.stdout
     assert cunwu("privacy", "expire", "--root", root).returncode == 0
     assert unnoted.exists()
+
+
+def test_a_poster_with_names_is_kept_through_the_last_day_of_the_display(root: Path):
+    poster = root.resolve() / "build/posters/xi-subsidy-2025Q4--elderly-a4.pdf"
+    poster.parent.mkdir(parents=True)
+    poster.touch()
+
+    assert list(clear_posters(root, date(2026, 1, 25))) == []
+    assert list(clear_posters(root, date(2026, 1, 26))) == [poster]

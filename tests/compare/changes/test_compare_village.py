@@ -357,3 +357,16 @@ def test_a_version_that_cannot_be_read_is_reported_and_pairs_no_rows(config: Cou
 
     assert [change.rows.unread for change in changes.records if change.rows.refusal] == ["before"]
     assert ChangeKind.REARRANGED not in kinds(changes)
+
+
+def test_an_entry_added_on_the_last_day_of_a_split_quarter_is_a_correction(config: CountyConfig):
+    december = "2026-12-05,买沙袋,,260,\n"
+    added = "2026-12-31,买油漆,,930,\n"
+
+    changes = compared(
+        config,
+        {"finance/2026Q4.csv": BANK + december},
+        {MONTH: BANK, "finance/2026-12.csv": HEAD + december + added},
+    )
+
+    assert changes.amount == 930

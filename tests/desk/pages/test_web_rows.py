@@ -153,3 +153,12 @@ def test_a_typed_number_that_is_taken_is_refused_in_the_words_of_a_form(clerk):
     page = send(clerk, clerk.get(QUESTIONS), {**QUESTION, "编号": "Q-2026-001"})
 
     assert ("已经有一条用了这个编号" in page.text, "删去一行" in page.text) == (True, False)
+
+
+def test_today_s_date_without_a_year_is_completed(clerk):
+    today = clerk.context.day(clerk.context.snapshot())
+
+    send(clerk, clerk.get(QUESTIONS), {**QUESTION, "受理日": f"{today.month}月{today.day}日"})
+
+    row = clerk.context.read(clerk.context.drafts()[0]).tables[0].rows()[-1]
+    assert row["受理日"] == today.isoformat()

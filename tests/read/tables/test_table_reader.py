@@ -11,7 +11,8 @@ from frictionless import Resource, Schema
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from generator.core.values.item import TableSchema
+from generator.core.values.item import Field, TableSchema
+from generator.read.formats.cells.damaged_text import CELL_LIMIT
 from generator.read.tables.csv_file import canonical_csv, read_csv
 from generator.read.tables.frictionless_adapter import table_schema_descriptor
 from generator.read.tables.table_reader import HIDDEN, TableReader
@@ -146,3 +147,11 @@ def test_a_text_that_an_office_program_damaged_is_reported_and_kept():
     reading = read("号,日期,金额\n3月1日,,5\n#REF!,,6\n记-003,,7\n")
 
     assert reading == [(2, "号", "cell-turned-date"), (3, "号", "cell-formula-error")]
+
+
+def test_only_a_cell_over_the_limit_is_too_long():
+    # A field with a format is not read by the fast parser, so each of its cells gets the full validation.
+    field = Field("正文", "string", {"name": "正文", "type": "string", "format": "default"})
+    longest = "长" * CELL_LIMIT
+
+    assert read(f"正文\n{longest}\n{longest}长\n", schema_of(field)) == [(3, "正文", "cell-too-long")]

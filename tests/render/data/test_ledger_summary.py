@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from datetime import date
 from decimal import Decimal
 
-from generator.render.data.ledger_summary import by_category, sum_periods
+from generator.render.data.ledger_summary import by_category, covered_until, sum_periods
 from generator.subjects.finance.totals import EntityTotals
 from tests.support.pages.drawing import SmallCounty, ledger
 
@@ -81,3 +82,11 @@ def test_over_time_keeps_the_first_opening_and_the_last_closing(books):
         entity_accounts = [a for s in summaries for a in s.accounts if a.entity == account.entity]
         assert (account.opening, account.closing) == (entity_accounts[0].opening, entity_accounts[-1].closing)
         assert account.income == sum(a.income for a in entity_accounts)
+
+
+def test_a_ledger_covers_its_whole_period_only_after_the_last_day(county: SmallCounty):
+    county.put("finance/2026-09.csv", TWO_ENTITIES)
+    (september,) = county.book().items["finance"]
+
+    assert covered_until(september, date(2026, 9, 30)) == date(2026, 9, 8)
+    assert covered_until(september, date(2026, 10, 1)) == date(2026, 9, 30)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 import pytest
 
 from generator.audit.flags.payments.open_advances import OpenAdvance
@@ -37,3 +39,11 @@ def test_lent_money_must_come_back(tmp_path, files, expected):
 def test_the_example_of_its_page_is_what_it_says(tmp_path):
     [flag] = OpenAdvance().find(books_of(tmp_path, CASES["the example"][0]))
     assert OpenAdvance.example.endswith(flag.message)
+
+
+@pytest.mark.parametrize(("days_left", "expected"), [(1, 0), (0, 1)])
+def test_an_advance_is_flagged_from_the_day_that_it_is_due(tmp_path, days_left: int, expected: int):
+    books = books_of(tmp_path, paid(ADVANCE, end="2026-12"))
+    age = (books.as_of - date(2026, 2, 10)).days
+
+    assert len(list(OpenAdvance(days=age + days_left).find(books))) == expected

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 import pytest
 
+from generator.render.parts.number_text import month_day
 from generator.render.village.year.ledger_year import ledger_years
 from generator.render.village.year.year_sum import year_sum
 from tests.support.pages.drawing import SmallCounty, page_at
@@ -64,3 +67,13 @@ def test_without_an_opening_balance_the_head_is_not_drawn_as_a_sum(county: Small
 
     assert '<dl class="adds loose">' in head
     assert "data-sign" not in head
+
+
+def test_a_partial_year_opens_with_the_balance_of_the_day_before(county: SmallCounty):
+    county.put("finance/2026-02.csv", HEAD + RENT)
+    village = county.book()
+
+    first, *_others = year_sum(village, ledger_years(village)[0])
+
+    assert month_day(date(2026, 1, 31)) in first.label
+    assert first.value == 8100
