@@ -159,9 +159,9 @@ parts:
       in_head: true
       from_head: {日期: 通过日期}
 
-# A file may omit "Name" and "Date adopted". A blank form asks for "Name" and "Date adopted".
+# A file may omit "Name" and "Date adopted". A blank form also asks for "Effective date".
 short:
-  ask: [名称, 通过日期]
+  ask: [名称, 通过日期, 施行日期]
   may_lack: [名称, 通过日期]
 
 # How the record is published.

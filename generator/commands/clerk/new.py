@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import io
+import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
@@ -40,6 +41,14 @@ from generator.read.tables.csv_file import table_text
 from generator.render.parts.page_language import page_names
 
 _LEDGER_ROLES = ("date", "lead", "income", "expense")
+# The manual's English keys and headings, by item and field, where they differ from the fields' English names.
+# A table's form has these columns even if they are optional.
+_MANUAL_NAMES = {
+    "election": {"名称": "title", "选举日": "date", "应选总数": "seats", "参加投票": "turnout"},
+    "village_rules": {"名称": "title", "通过日期": "adopted", "施行日期": "effective"},
+    "subsidy": {"标准": "rate"},
+    "subsidy_totals": {"户数": "households"},
+}
 
 
 @click.command()
@@ -53,7 +62,7 @@ def new(village: str, item: str, period: str, root: Path, full: bool = False) ->
     require_owner(root)
     config = current_config(root)
     found_village = resolve_village(walk_county(config), village)
-    parsed_period, _slug = resolve_stem(period)
+    parsed_period, slug = resolve_stem(period)
     version = resolve_item(config.catalogue, item, parsed_period)
     require_applicable(version, found_village, parsed_period)
     base = config.settings.private_content if version.is_private else config.settings.content
@@ -71,8 +80,16 @@ def new(village: str, item: str, period: str, root: Path, full: bool = False) ->
     with county_language(root):
         form = blank_form(version) if full else short_form(version, files)
     if version.is_ledger:
-        form += _closing_row(form, version.schema, parsed_period)
+        is_first = not _ledgers(version, files)
+        form += _balance_rows(form, version.schema, parsed_period, is_first=is_first)
     write_atomic(path, form.encode())
+    if version.is_private:
+        words = ["cunwu", "import", "--display", str(path), "--village", found_village.slug]
+        words += ["--item", version.name, "--period", parsed_period.text]
+        if slug:
+            words += ["--slug", slug]
+        say(_("Created {path}; fill it in, then run {command}").format(path=path, command=shlex.join(words)))
+        return
     say(_("Created {path}; fill it in, then run cunwu check").format(path=path))
     if version.is_ledger:
         say(
@@ -83,15 +100,29 @@ def new(village: str, item: str, period: str, root: Path, full: bool = False) ->
         )
 
 
-def _closing_row(header: str, schema: TableSchema, period: Period) -> str:
-    """Return a row for the closing balance, with its amount left empty; "" if there is a balance column."""
+def _balance_rows(header: str, schema: TableSchema, period: Period, *, is_first: bool) -> str:
+    """Return empty rows for the closing balance and, in a first ledger, the opening balance.
+
+    A ledger with a balance column needs neither.
+    """
     fields = map(Vocabulary(schema).field_called, next(csv.reader(io.StringIO(header))))
     roles = [field.role if field else "" for field in fields]
     if "balance" in roles or "lead" not in roles:
         return ""
-    chinese_label = "月末结余" if period.kind == "month" else "期末结余"
-    cells = {"date": period.end.isoformat(), "lead": "Closing balance" if header.isascii() else chinese_label}
-    return format_csv([[cells.get(role, "") for role in roles]])
+    if header.isascii():
+        opening, closing = "Opening balance", "Closing balance"
+    elif period.kind == "month":
+        opening, closing = "上月结转", "月末结余"
+    else:
+        opening, closing = "期初余额", "期末结余"
+    rows = [{"date": period.end.isoformat(), "lead": closing}]
+    if is_first:
+        rows.insert(0, {"date": period.start.isoformat(), "lead": opening})
+    return format_csv([[cells.get(role, "") for role in roles] for cells in rows])
+
+
+def _ledgers(item: DisclosureItem, files: Iterable[SourceFile]) -> list[SourceFile]:
+    return [file for file in files if file.item == item.name]
 
 
 def blank_form(item: DisclosureItem) -> str:
@@ -118,15 +149,16 @@ def short_form(item: DisclosureItem, files: Iterable[SourceFile] = ()) -> str:
     keys = map(schema.field_named, schema.primary_key if has_running_number(schema, item) else ())
     # Only a plain row number can be left out. Other documents refer to a row by a number such as 2026-01.
     counted = [key.name for key in keys if key.is_numeric or digits_asked(key)]
-    fields = [field for field in schema.columns_of(()) if not field.is_derived and field.name not in counted]
+    columns = schema.columns_of(_MANUAL_NAMES.get(item.name, ()))
+    fields = [field for field in columns if not field.is_derived and field.name not in counted]
     if not item.is_ledger:
-        return format_csv([_names(fields, schema)])
+        return format_csv([_manual_names(fields, schema, item)])
     least = []
     for field in fields:
         needs_value = field.is_required and not field.default
         if needs_value or field.role in _LEDGER_ROLES:
             least.append(field)
-    ledgers = [file for file in files if file.item == item.name and format_of(file.name) in item.formats]
+    ledgers = [file for file in _ledgers(item, files) if format_of(file.name) in item.formats]
     # Reuse the header of the village's latest ledger, if it has more columns than the minimum.
     latest = _heading(max(ledgers, key=lambda file: f"{file.stem}."), schema) if ledgers else []
     return format_csv([latest if len(latest) > len(least) else _names(least, schema)])
@@ -153,11 +185,32 @@ def _short_outline(item: DisclosureItem) -> Iterator[str]:
     for name, schema in {"": item.schema, **item.parts}.items():
         fields = list(map(schema.field_named, schema.short.ask))
         if not name or schema.short.in_head:
-            yield from _blanks(fields, schema)
+            yield from _short_blanks(fields, schema, item)
         elif schema.short.ask == (schema.name_of("text"),):
             yield from (f"{keys[name]}:", f"  - {_empty_value(fields[0], schema)}")
         elif fields:
-            yield from _blank_list(keys[name], _blanks(fields, schema))
+            yield from _blank_list(keys[name], _short_blanks(fields, schema, item))
+
+
+def _short_blanks(fields: Sequence[Field], schema: TableSchema, item: DisclosureItem) -> list[str]:
+    blanks = []
+    for name, field in zip(_manual_names(fields, schema, item), fields, strict=True):
+        # Only a list of winners may lack votes, and it is not written in this form.
+        may_lack = field.name in schema.short.may_lack and field.role != "votes"
+        blanks.append(f"{name}: {_empty_value(field, schema, may_lack=may_lack)}")
+    return blanks
+
+
+def _manual_names(fields: Sequence[Field], schema: TableSchema, item: DisclosureItem) -> list[str]:
+    """Return the names of ``fields`` as the manual shows them, if the county's schema accepts those."""
+    names = _names(fields, schema)
+    if not page_names(schema).is_english:
+        return names
+    for index, field in enumerate(fields):
+        shown = _MANUAL_NAMES.get(item.name, {}).get(field.name, "")
+        if shown in (*field.aliases, *schema.short.keys.get(field.name, ())):
+            names[index] = shown
+    return names
 
 
 def _title(item: DisclosureItem) -> str:
@@ -178,5 +231,5 @@ def _blanks(fields: Sequence[Field], schema: TableSchema) -> list[str]:
     return [f"{name}: {_empty_value(field, schema)}" for name, field in named]
 
 
-def _empty_value(field: Field, schema: TableSchema) -> str:
-    return f'""  {form_comment(field, page_names(schema))}'.rstrip()
+def _empty_value(field: Field, schema: TableSchema, *, may_lack: bool = False) -> str:
+    return f'""  {form_comment(field, page_names(schema), may_lack=may_lack)}'.rstrip()

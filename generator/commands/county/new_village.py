@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shutil
+from collections.abc import Iterator
 from datetime import date, datetime
 from pathlib import Path
 
@@ -22,6 +23,7 @@ from generator.core.language import N_, _, ngettext, with_hint
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
 from generator.core.values.finding import Finding, Place, SetupError
+from generator.core.values.period import Period
 from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import County, walk_county
 from generator.read.folders.own_addresses import own_folders
@@ -92,12 +94,10 @@ def new_village(
             raise click.UsageError(str(error)) from None
     paths = _write(plan, config, county, first_month.date() if first_month else None)
     if village_list is None:
-        path = paths[0].parent
-        say(
-            _("Created {path}; add a contact phone number, then create tables with cunwu new").format(
-                path=path
-            )
-        )
+        text = _("Created {path}; add a contact phone number, then create records with your own dates:")
+        say(text.format(path=paths[0].parent))
+        for command in _first_commands(slug, config):
+            say(f"  {command}")
     else:
         text = _("Townships created: {townships}; villages and communities: {villages}")
         say(text.format(townships=len(plan.townships), villages=len(plan.villages)))
@@ -118,6 +118,20 @@ def new_village(
                 "submitting the village's first table at the desk commits it too"
             )
         )
+
+
+def _first_commands(slug: str, config: CountyConfig) -> Iterator[str]:
+    """Yield the command that creates a blank record of each of the four subjects that the county has."""
+    today = effective_date(None, config.settings.as_of)
+    stems = {
+        "finance": Period.holding(today, "month").text,
+        "subsidy": Period.holding(today, "quarter").text + "--farmland",
+        "election": today.isoformat(),
+        "village_rules": str(today.year),
+    }
+    for item, stem in stems.items():
+        if item in config.catalogue.versions:
+            yield f"cunwu new {slug} {item} {stem}"
 
 
 def _plan_of_one(village: VillageAnswer, county: County, root: Path) -> VillagePlan:

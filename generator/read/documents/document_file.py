@@ -9,7 +9,7 @@ from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from generator.core.config.catalogue.describe_field import is_form_comment
+from generator.core.config.catalogue.describe_field import is_form_comment, without_unfilled_options
 from generator.core.config.strict_yaml.yaml_causes import CHINESE_COLON
 from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.config.strict_yaml.yaml_result import YamlProblem, YamlText
@@ -76,6 +76,8 @@ def read_document(
     text = decode_csv(content, file)
     if isinstance(text, Finding):
         return Table.empty(head.schema), {}, [text]
+    if _is_yaml(file):
+        text = without_unfilled_options(text)
     schemas = {name: reader.schema for name, reader in parts.items()}
     all_schemas = (head.schema, *schemas.values())
     keys = {*parts, *(field.name for schema in all_schemas for field in schema.fields)}

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import json
+import re
+import shlex
 import shutil
+from pathlib import Path
 
 import pytest
 
 from tests.support.cli import cunwu
+from tests.support.english_county import EnglishCounty
 
 
 @pytest.mark.parametrize("village", ["qingshi", "999901101000"])
@@ -27,7 +32,7 @@ def test_a_first_ledger_has_four_columns_unless_all_are_asked_for(county):
 
     assert (folder / "2026-10.csv").read_text(
         encoding="utf-8"
-    ) == "日期,摘要,收入,支出\n2026-10-31,月末结余,,\n"
+    ) == "日期,摘要,收入,支出\n2026-10-01,上月结转,,\n2026-10-31,月末结余,,\n"
     assert (folder / "2026-11.csv").read_text(encoding="utf-8").startswith("序号,日期,凭证号,摘要,主体,")
 
 
@@ -36,6 +41,38 @@ def test_a_list_of_persons_goes_to_the_private_root(county):
 
     assert done.returncode == 0, done.stderr
     assert (county / "content_private/qingxi/qingshi/subsidy/2026Q4--elderly.csv").is_file()
+
+
+def test_the_four_forms_of_a_new_village_need_only_what_the_manual_requires(tmp_path):
+    county = EnglishCounty(tmp_path)
+    created = county.run("new-village", "qingxi", "elm", "Elm", "999901209000")
+    commands = re.findall(r"(?m)^  cunwu (new .*)", created)
+    said = "".join(county.run(*command.split()) for command in commands)
+    ledger, names, election, rules = map(Path, re.findall(r"Created (\S+);", said))
+    keys = [re.findall(r"(?m)^[ -]*(\w+):", path.read_text("utf-8")) for path in (election, rules)]
+
+    fill(ledger, ("Opening balance,,", "Opening balance,500,"), ("Closing balance,,", "Closing balance,500,"))
+    fill(names, ("rate,amount,remarks\n", "rate,amount,remarks\n,Zhang Jia,,,,500,\n"))
+    fill(election, ('name: ""', "name: Zhou Jia"), ('votes: ""', "votes: 421"))
+    fill(rules, ('- ""', "- Do not dump rubbish."))
+    county.run(*shlex.split(re.findall("cunwu (import .*)", said)[0]))
+
+    assert keys == [
+        [
+            *("title", "type", "date", "seats", "registered_voters", "turnout"),
+            *("candidates", "name", "post", "votes", "result"),
+        ],
+        ["title", "adopted", "effective", "articles"],
+    ]
+    assert json.loads(county.run("check", "--format", "json")) == []
+
+
+def fill(path: Path, *replacements: tuple[str, str]) -> None:
+    text = path.read_text("utf-8")
+    for blank, filled in replacements:
+        assert blank in text
+        text = text.replace(blank, filled)
+    path.write_text(text, "utf-8")
 
 
 def test_a_document_gets_an_outline_that_yaml_can_read(county):

@@ -112,6 +112,15 @@ def test_a_new_short_form_filled_with_its_examples_has_no_error(tmp_path: Path, 
     assert found_in(tmp_path, path, content) == []
 
 
+def test_an_optional_field_of_a_form_is_read_once_it_is_filled_in(tmp_path: Path):
+    form = (
+        '名称: ""  # 可不填\n通过日期: {}  # 可不填，例如 2024-06-20\n条款:\n  - 不烧秸秆。\n'
+    )
+
+    assert found_in(tmp_path, RULES, form.format('""').encode()) == []
+    assert found_in(tmp_path, RULES, form.format("2026-02-30").encode()) == ["2:通过日期:cell-type"]
+
+
 @pytest.mark.slow
 def test_pages_of_short_records_have_no_caveats_and_downloads_are_valid(tmp_path: Path):
     county = county_at(tmp_path)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 from generator.core.language import N_, _, join_list, translate_message, translate_term
@@ -19,13 +20,22 @@ EXAMPLE = N_("For example {example}")
 _ENGLISH_REQUIRED = "required"
 _ENGLISH_ALLOWED = "one of: "
 _ENGLISH_EXAMPLE = "for example: "
+# These two words decide how a file is read, so they are never translated.
+_OPTIONAL = "可不填"
+_ENGLISH_OPTIONAL = "optional"
+_UNFILLED_OPTION = re.compile(rf'^ *\w+: ""  # (?:{_OPTIONAL}|{_ENGLISH_OPTIONAL}).*', re.MULTILINE)
 
 
-def form_comment(field: Field, names: Names) -> str:
-    """Return the comment that a blank form with ``names`` has beside a field, or ""."""
+def form_comment(field: Field, names: Names, *, may_lack: bool = False) -> str:
+    """Return the comment that a blank form with ``names`` has beside a field, or "".
+
+    ``may_lack`` says that a file may omit the field, although it may not leave the field blank.
+    """
     if names.is_english:
-        return _english_comment(field, names)
-    notes = [translate_message(REQUIRED)] if field.is_required else []
+        return _english_comment(field, names, may_lack)
+    notes = []
+    if field.is_required:
+        notes.append(_OPTIONAL if may_lack else translate_message(REQUIRED))
     if field.takes_any_word:
         notes.append(translate_message(EXAMPLE).format(example=join_list(field.constraints["enum"])))
     elif "enum" in field.constraints:
@@ -35,8 +45,10 @@ def form_comment(field: Field, names: Names) -> str:
     return f"# {'，'.join(notes)}" if notes else ""
 
 
-def _english_comment(field: Field, names: Names) -> str:
-    notes = [_ENGLISH_REQUIRED] if field.is_required else []
+def _english_comment(field: Field, names: Names, may_lack: bool) -> str:
+    notes = []
+    if field.is_required:
+        notes.append(_ENGLISH_OPTIONAL if may_lack else _ENGLISH_REQUIRED)
     choices = " | ".join(names.cell(field.name, word) for word in field.constraints.get("enum", ()))
     if choices:
         notes.append((_ENGLISH_EXAMPLE if field.takes_any_word else _ENGLISH_ALLOWED) + choices)
@@ -49,7 +61,13 @@ def is_form_comment(text: str) -> bool:
     """Return whether a comment comes from a blank form."""
     starts = [translate_message(word).partition("{")[0] for word in (REQUIRED, ALLOWED, EXAMPLE)]
     starts += [_ENGLISH_REQUIRED, _ENGLISH_ALLOWED, _ENGLISH_EXAMPLE]
+    starts += [f"{_OPTIONAL}，", f"{_ENGLISH_OPTIONAL};"]
     return text.startswith(tuple(f"# {start}" for start in starts))
+
+
+def without_unfilled_options(text: str) -> str:
+    """Return a filled form without the optional fields that were left blank. Line numbers stay the same."""
+    return _UNFILLED_OPTION.sub("", text)
 
 
 def kind_of(field: Field) -> str:
