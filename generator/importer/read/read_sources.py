@@ -22,10 +22,13 @@ from generator.importer.recognise.recognise_tables import recognise_tables
 from generator.importer.recognise.table_identity import GivenIdentity
 from generator.importer.recognise.trial_sheets import TrialSheet
 from generator.importer.workbooks.open_file import holds_anything, open_workbook
+from generator.importer.workbooks.yaml_lists import payments_workbook
 from generator.read.formats.cells.grid import Grid, Workbook
 from generator.read.formats.cells.row_words import Role
 from generator.read.formats.decode_text import decode_or_none, encoded_like
 from generator.read.grids.cell_findings import CellFinding
+
+_SUBSIDY = "subsidy"
 
 
 @dataclass(slots=True)
@@ -66,12 +69,20 @@ def _open(file: str, content: bytes, run: ImportRun) -> Workbook:
     if run.options.has_own_files and (text := decode_or_none(content)):
         # A published file keeps its encoding, even if the same bytes in a new file would be ambiguous.
         content = encoded_like(text, content)
-    workbook, findings = open_workbook(content, file)
+    payments = _yaml_payments(file, content, run)
+    workbook, findings = (payments, []) if payments else open_workbook(content, file)
     if workbook.form:
         run.report.forms[file] = workbook.form
     run.report.workbooks[file] = workbook
     run.report.findings += [(file, finding) for finding in findings]
     return workbook
+
+
+def _yaml_payments(file: str, content: bytes, run: ImportRun) -> Workbook | None:
+    """Return the lists in a YAML file that is not one table. Unless an item is named, they are subsidies."""
+    name = run.options.files.get(file, run.options.asked).item or _SUBSIDY
+    versions = run.config.catalogue.versions.get(name)
+    return payments_workbook(content, file, versions[-1]) if versions else None
 
 
 def _parse_workbook(file: str, workbook: Workbook, parsed: ParsedSources, run: ImportRun) -> None:

@@ -31,7 +31,12 @@ class TitleLine(NamedTuple):
     @property
     def is_amount(self) -> bool:
         """Return whether the value is a number that may be money."""
-        return bool(self.value) and read_amount(self.value) is not None and not _is_reference(self.path)
+        return bool(self.value) and read_amount(self.value) is not None and not self.is_reference
+
+    @property
+    def is_reference(self) -> bool:
+        """Return whether the key names something other than money, such as a year."""
+        return _NOT_OF_MONEY.is_all_of(_label(self.path[-1:]))
 
     @property
     def cells(self) -> list[str]:
@@ -75,7 +80,3 @@ def _label(path: YamlPath) -> str:
     """Return the keys of a path as a title spells them, such as "Opening balance" for opening_balance."""
     words = " ".join(key for key in path if isinstance(key, str)).replace("_", " ")
     return words[:1].upper() + words[1:]
-
-
-def _is_reference(path: YamlPath) -> bool:
-    return _NOT_OF_MONEY.is_all_of(_label(path[-1:]))
