@@ -1,7 +1,7 @@
 # One edition of a village's rules: its articles, and how they were drafted and adopted.
 #
-# A record is a YAML document, or the rules' text in a Markdown or text file. It needs only the text of its
-# articles. Each check runs on the facts that the record states.
+# A record is a YAML document, a CSV file of articles, or the rules' text in a Markdown or text file. It needs
+# only the text of its articles. Each check runs on the facts that the record states.
 #
 # This is a Frictionless Table Schema. README.md explains the keys that cunwu adds, and which changes are
 # logged as public corrections.
@@ -170,8 +170,8 @@ disclosure:
   # Which version of the rules is in force, and how was it adopted?
   question: 村里现在守的是哪一版规矩，怎么定下来的？
   layout: document
-  # A record may also be a Markdown or text file.
-  other_formats: [md, txt]
+  # A record may also be a Markdown or text file, or a CSV file with a row for each article.
+  other_formats: [md, txt, csv]
   cadence: standing
   applies_to: [village, community]
   # The articles in law/ that require publication (logged)

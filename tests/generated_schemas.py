@@ -4,28 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 from pathlib import Path
-from typing import Any
 
-import yaml
 from babel.messages.pofile import read_po
 
 from generator import PACKAGE_FOLDER, SHIPPED_FOLDER
 from generator.core.config.county_config import CountyConfig, load_config
-from generator.core.values.english_names import english_columns, english_word, offered_choice
-from generator.core.values.item import DisclosureItem, Field
+from generator.core.values.item import DisclosureItem
+from tests.english_schemas import json_schema, table_schema
 
 SUBJECTS = ("finance", "subsidy", "election", "village_rules")
-ENGLISH_TABLES = ("finance", "subsidy", "subsidy_totals", "subsidy_standard")
-# Table Schema has no aliases. These are the headings of the manual and the sample where they differ from a
-# column's English name. Each becomes a field, so a required column can have only one.
-HEADINGS = {
-    ("subsidy", "head_of_household"): ["name"],
-    ("subsidy", "quantity"): ["quantity", "area_mu"],
-    ("subsidy", "standard"): ["rate", "standard"],
-    ("subsidy_totals", "number_of_households"): ["households", "number_of_households"],
-    ("subsidy_totals", "number_of_people"): ["people", "number_of_people"],
-    ("subsidy_totals", "standard"): ["rate", "standard"],
-}
+ENGLISH_TABLES = (*SUBJECTS, "subsidy_totals", "subsidy_standard")
 _README = Path(__file__).with_suffix(".md")
 
 
@@ -36,7 +24,10 @@ def generated_files() -> dict[str, str]:
         english = {str(message.id): str(message.string) for message in read_po(file)}
     files = {"schemas/README.md": _readme(config, english)}
     for name in ENGLISH_TABLES:
-        files[f"schemas/en/{name}.yaml"] = _plain_schema(config.catalogue.versions[name][-1], english)
+        item = config.catalogue.versions[name][-1]
+        files[f"schemas/en/{name}.yaml"] = table_schema(item, english)
+        if item.is_document:
+            files[f"schemas/en/{name}.schema.yaml"] = json_schema(item, english)
     return files
 
 
@@ -57,45 +48,6 @@ def _table(items: Iterable[DisclosureItem], english: Mapping[str, str]) -> str:
         link = f"[{item.name}]({item.name}.yaml)" if item.name in SUBJECTS else f"`{item.name}`"
         rows.append(f"| {link} | {english[item.title]} | {english[item.description]} |")
     return "\n".join(rows)
-
-
-def _plain_schema(item: DisclosureItem, english: Mapping[str, str]) -> str:
-    fields = [
-        _plain_field(item.schema.field_named(column), heading, item)
-        for column, name in english_columns(item.schema).items()
-        for heading in HEADINGS.get((item.name, name), [name])
-    ]
-    descriptor = {
-        "name": item.name,
-        "title": english[item.title],
-        "fieldsMatch": "superset",
-        "fields": fields,
-    }
-    return (
-        f"# {english[item.description]}.\n"
-        f"# A plain Table Schema, generated from the shipped ../{item.name}.yaml. cunwu does not read it.\n"
-    ) + yaml.safe_dump(descriptor, allow_unicode=True, sort_keys=False, default_flow_style=None, width=100)
-
-
-def _plain_field(field: Field, name: str, item: DisclosureItem) -> dict[str, Any]:
-    plain: dict[str, Any] = {"name": name, "title": english_word(field.name), "type": field.type}
-    constraints = dict(field.descriptor.get("constraints", {}))
-    is_row_number = item.schema.primary_key == (field.name,) and "pattern" in constraints
-    if field.default or field.is_derived or is_row_number:
-        # cunwu fills in these cells, so a file need not have them.
-        constraints.pop("required", None)
-    if "enum" in constraints:
-        choices = constraints["enum"]
-        words = [
-            *map(offered_choice, choices),
-            *map(english_word, choices),
-            *(text for text, _word in field.spellings),
-        ]
-        cases = (text for word in words if word.isascii() for text in (word.capitalize(), word, word.lower()))
-        constraints["enum"] = list(dict.fromkeys(cases))
-    if constraints:
-        plain["constraints"] = constraints
-    return plain
 
 
 def write_generated_files() -> None:

@@ -54,7 +54,7 @@ from generator.read.registers.held_displays import with_holds
 from generator.read.registers.link_file import link_findings
 from generator.read.registers.marks_file import mark_findings
 from generator.read.registers.publications_file import PERIOD_FORMS, read_register
-from generator.read.stored.exact_keys import needs_exact_keys, with_exact_keys, without_unknown_keys
+from generator.read.stored.exact_keys import as_first_published, needs_exact_keys, with_exact_keys
 from generator.read.stored.reading_options import reading_options
 from generator.read.tables.csv_file import decode_csv, read_as_shown, read_csv
 from generator.read.tables.published_rows import QUESTIONS_ON_ROWS, was_asked
@@ -300,7 +300,7 @@ class PackageReader:
             content = _content(file)
             if resource.item.is_document:
                 head, part_readers = self._document_readers(resource.item, content, resource.path)
-                head = without_unknown_keys(head, content, resource.path, self._shown)
+                head = as_first_published(head, content, resource.path, self._shown)
                 if document := read_published_document(
                     content, resource.path, head, part_readers, village=resource.village
                 ):
@@ -537,9 +537,9 @@ class PackageReader:
         head, parts = self._document_readers(item, content, path)
         document = read_document(content, path, head, parts, file.parse_yaml, village=village)
         # The log is slow to read, and a document whose file may be downloaded has no unknown key.
-        if document[0].written is None:
+        if document[0].written is None and not document[0].layouts:
             return document
-        as_published = without_unknown_keys(head, content, path, self._shown)
+        as_published = as_first_published(head, content, path, self._shown)
         if as_published is head:
             return document
         return read_document(content, path, as_published, parts, file.parse_yaml, village=village)

@@ -261,6 +261,8 @@ class TableSchema:
     has_exact_keys: bool = field(default=False, repr=False)
     # Set for a document that was published when the keys that its schema lacks were left off the site.
     hides_unknown_keys: bool = field(default=False, repr=False)
+    # Set for rules that were published when the marks of emphasis and lists in YAML were shown as text.
+    has_plain_articles: bool = field(default=False, repr=False)
     open_fields: Mapping[str, Field] = field(init=False, repr=False, compare=False)
     # The columns of ``rows.accounts``, if they take the village's own names.
     book_fields: tuple[Field, ...] = field(init=False, repr=False, compare=False)

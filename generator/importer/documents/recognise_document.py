@@ -72,7 +72,7 @@ def recognise_document(
     item: DisclosureItem, blocks: Sequence[Block], village: Village | None = None
 ) -> RecognisedDocument:
     """Return the fields of ``item`` that ``blocks`` state; what had to be inferred is among the notes."""
-    if "csv" in item.accepts.other_formats:
+    if "csv" in item.accepts.other_formats and item.layout == "election":
         blocks = list(_with_whole_tables(blocks))
     lines: list[Block] = []
     tables: dict[int, DocumentTable] = {}
@@ -105,20 +105,13 @@ def recognise_document(
         return RecognisedDocument(titled | tally.fields, taken, notes, is_tally=True)
     has_rows = any(rows_of(fields, name) for name, part in item.parts.items() if not part.short.in_head)
     errors = []
-    if tally and not is_prose and (is_open or not has_rows):
+    # A table that follows the articles of rules is an annex, which need not be readable as articles.
+    is_unread = not has_rows or (is_open and item.layout == "election")
+    if tally and not is_prose and is_unread:
         errors = tally.errors
     if not errors and not has_rows and any(resembles_tally(item, table) for table in tables.values()):
         errors = [Finding.of("tally-layout", Place(""))]
-    if tables and not has_rows:
-        errors += _unread_articles(item)
     return RecognisedDocument(fields, source_lines, tuple(reading.notes), period, tuple(errors))
-
-
-def _unread_articles(item: DisclosureItem) -> Iterator[Finding]:
-    """Yield the error of rules whose only text is a table in which no heading names the articles' text."""
-    for name, schema in item.parts.items():
-        if schema.is_rule_book:
-            yield Finding.of("key-absent", Place(""), part=name, key=schema.name_of("text"))
 
 
 def _with_whole_tables(blocks: Sequence[Block]) -> Iterator[Block]:

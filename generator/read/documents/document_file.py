@@ -28,6 +28,7 @@ from generator.core.values.size_limits import (
 from generator.core.values.table import NO_TITLES, Table, TableTitles
 from generator.core.values.village import Village
 from generator.read.documents.document_keys import KeyedRow, main_list
+from generator.read.documents.formatted_articles import with_formatting
 from generator.read.folders.stored_files import format_of
 from generator.read.tables.csv_file import decode_csv
 from generator.read.tables.row_doubts import PUNCTUATION, as_note, limit_notes
@@ -174,6 +175,10 @@ def typed_document(
     if _is_yaml(file) or not main_list(parts):
         return parse_yaml(text)
     # These readers are slow to load, and few files need them.
+    if format_of(file) == "csv" and parts[main_list(parts)].is_rule_book:
+        from generator.read.documents.rules_table import rules_table_document
+
+        return rules_table_document(text, head, parts, limits)
     if format_of(file) == "csv":
         from generator.read.documents.elections.tally_table import tally_document
 
@@ -257,8 +262,11 @@ def _read_tables(
         if not document.problems:
             findings.append(Finding.of("document-empty", Place(file), fields=join_list([*names, *parts])))
         return Table.empty(head.schema), {}, findings
-    record = document.value
     schemas = {name: reader.schema for name, reader in parts.items()}
+    main = main_list(schemas)
+    if main and schemas[main].is_rule_book and format_of(file) not in ("md", "txt"):
+        document = with_formatting(document, head.schema, main, schemas[main])
+    record = document.value
     titles = NO_TITLES
     has_unknown_keys = _has_unknown_keys(record, head.schema, schemas)
     if has_unknown_keys:
@@ -275,7 +283,6 @@ def _read_tables(
     invalid_fields = {finding.place.column for finding in cell_findings if finding.is_error}
     tables, part_findings = _read_parts(document, file, parts, invalid_fields)
     findings += part_findings
-    main = main_list(schemas)
     if document.positions and len(document.positions) == len(tables.get(main, ())):
         tables[main] = replace(tables[main], positions=document.positions)
     findings = _without_unstated(findings, document, head.schema, schemas)

@@ -77,6 +77,7 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts, file: str = 
             document = replace(document, has_unnumbered_prose=True)
         if entries.positions:
             document = replace(document, positions=entries.positions)
+        document = replace(document, layouts={**document.layouts, **entries.layouts})
         doubts += entries.doubts
         doubts = [
             doubt for doubt in doubts if doubt.code != "yaml-folded" or doubt.line not in entries.unfolded

@@ -10,6 +10,7 @@ from typing import Any
 from generator.core.config.strict_yaml.yaml_result import YamlProblem, YamlText
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import TableSchema
+from generator.core.values.text_layout import Layout, LayoutKey, keyed_layouts
 from generator.read.documents.document_keys import (
     KeyedRow,
     field_for,
@@ -155,6 +156,7 @@ class ListEntries:
         self.unfolded: set[int] = set()
         self.has_unnumbered_prose = False
         self.positions: tuple[int, ...] = ()
+        self.layouts: dict[LayoutKey, Layout] = {}
         self.doubts: list[YamlProblem] = []
         # Values found inside the list that are handled with the top-level fields: the winners of each post,
         # and the unknown keys of a chapter.
@@ -319,7 +321,8 @@ class ListEntries:
             self.doubts.append(YamlProblem("numbering-unclear", line_of(text.broken_at)))
         self.has_unnumbered_prose |= text.was_numbered
         self.positions = text.positions
-        for number, cells in text.rows:
+        for (number, cells), layouts in zip(text.rows, text.layouts, strict=True):
+            self.layouts |= keyed_layouts(line_of(number), cells.get(self._text, ""), layouts)
             yield KeyedRow(cells, {}, line_of(number))
 
 

@@ -15,7 +15,7 @@ from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import TableSchema
 from generator.core.values.surnames import SURNAMES
-from generator.read.documents.document_keys import KeyedRow, leaves
+from generator.read.documents.document_keys import KeyedRow, labelled, leaves
 from generator.read.documents.prose.days import DAY
 from generator.read.documents.prose.frame import organisations
 from generator.read.formats.cells.article_numbers import (
@@ -80,13 +80,20 @@ def take_own_keys(top: KeyedRow, rows: list[KeyedRow], head: TableSchema, schema
     }
     for cells in (row.cells for row in rows if keys & row.cells.keys()):
         text_keys = [key for key in cells if cells[key] and key in (text, *keys)]
-        texts = [cells[key] if key == text else {key: cells.pop(key)} for key in text_keys]
+        texts = [cells[key] if key == text else _quoted(key, cells.pop(key), head) for key in text_keys]
         cells[text] = "\n".join(leaves(texts))
     known = {*head.short.keys, *(field.name for field in head.fields)}
     for key in [key for key in top.cells if key not in known and is_rule(key, top.cells[key], head)]:
         position = sum(row.line <= top.lines[key] for row in rows)
         role = "lead" if rows[position:] else "chapter"
         rows.insert(position, passage(key, top.cells.pop(key), top.lines[key], schema, role))
+
+
+def _quoted(key: str, value: object, head: TableSchema) -> object:
+    """Return an article's own key with its value, joined in the punctuation of the key's script."""
+    if head.has_plain_articles or not key.isascii():
+        return {key: value}
+    return labelled(key, "; ".join(leaves(value)))
 
 
 def take_chapters(rows: Sequence[Cells], schema: TableSchema) -> None:

@@ -5,6 +5,7 @@ now could change the page, or take it offline with a new error. So such a docume
 the village edits it. The same goes for the values that are now read from a tally or from prose.
 
 Up to version 0.8, a key that the schema lacks was left off the site. An upgrade must not publish its value.
+Nor may it take the asterisks out of a published article.
 """
 
 from __future__ import annotations
@@ -60,11 +61,17 @@ def hides_unknown_keys(content: bytes, path: str, shown: ShownFiles) -> bool:
     return reading_options(edition).hides_unknown_keys
 
 
-def without_unknown_keys(reader: TableReader, content: bytes, path: str, shown: ShownFiles) -> TableReader:
-    """Return ``reader``, or one that quotes no unknown key if the document was published without them."""
-    if not hides_unknown_keys(content, path, shown):
+def as_first_published(reader: TableReader, content: bytes, path: str, shown: ShownFiles) -> TableReader:
+    """Return ``reader``, or one that treats unknown keys and Markdown as the document's first reader did."""
+    options = reading_options(shown.first_reader(path, hashlib.sha256(content).hexdigest()))
+    if not options.hides_unknown_keys and not options.has_plain_articles:
         return reader
-    return TableReader(replace(reader.schema, hides_unknown_keys=True), hides_values=reader.hides_values)
+    schema = replace(
+        reader.schema,
+        hides_unknown_keys=options.hides_unknown_keys,
+        has_plain_articles=options.has_plain_articles,
+    )
+    return TableReader(schema, hides_values=reader.hides_values)
 
 
 def _letters(text: bytes) -> bytes:

@@ -12,6 +12,8 @@ class ReadingOptions(NamedTuple):
     has_exact_keys: bool = False
     # The keys that a document's schema lacks were left off the site.
     hides_unknown_keys: bool = False
+    # The marks of emphasis and lists in the articles of a YAML file were shown as text.
+    has_plain_articles: bool = False
     # An owner or account was replaced by the schema's standard word for it.
     has_standard_books: bool = False
     # A ledger's titles could name its owner or account.
@@ -36,7 +38,9 @@ class ReadingOptions(NamedTuple):
     counts_copied_assets: bool = False
 
 
-_OF_0_8 = ReadingOptions(hides_unknown_keys=True, obeys_labels=False, joins_unknown_accounts=True)
+_OF_0_8 = ReadingOptions(
+    hides_unknown_keys=True, has_plain_articles=True, obeys_labels=False, joins_unknown_accounts=True
+)
 _OF_0_7 = _OF_0_8._replace(
     reads_owner_in_any_title=True, has_earlier_units=True, has_books_by_slug=True, counts_copied_assets=True
 )

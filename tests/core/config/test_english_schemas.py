@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 
 import pytest
 import yaml
 from frictionless import Resource, Schema
+from jsonschema import Draft7Validator
 
 from generator.admin.county.template_files import shipped_catalogue
 from generator.core.values.english_names import choice_in_english, english_word
@@ -64,6 +66,46 @@ def test_the_headings_in_the_ledger_s_comment_pass():
     header = re.sub(", | and ", ",", names)
 
     assert errors_in(f"{header}\n2026-10-08,Rent,800,\n", "finance") == []
+
+
+@pytest.mark.parametrize(
+    ("item", "table", "nonsense"),
+    [
+        (
+            "election",
+            "name,post,votes,result,turnout\nWu Yi,Chair,421,elected,702\n",
+            "name,votes\nWu,many\n",
+        ),
+        ("village_rules", "number,title,text,status\n1.1,Dogs,Use a lead.,\n", "number,text\n1,\n"),
+    ],
+)
+def test_a_document_s_table_passes_and_nonsense_fails(item: str, table: str, nonsense: str):
+    assert errors_in(table, item) == []
+    assert errors_in(nonsense, item) != []
+    assert errors_in("colour,size\nred,9\n", item) != []
+
+
+def is_valid_document(text: str, item: str) -> bool:
+    schema = yaml.safe_load((ROOT / f"schemas/en/{item}.schema.yaml").read_bytes())
+    # JSON has no dates, so validators read them as texts.
+    document = json.loads(json.dumps(yaml.safe_load(text), default=str))
+    return Draft7Validator(schema, format_checker=Draft7Validator.FORMAT_CHECKER).is_valid(document)
+
+
+@pytest.mark.parametrize(
+    ("item", "page", "mistakes"),
+    [
+        ("election", "elections", [("421", "many"), ("812", "-1"), ("candidates:", "colours:")]),
+        ("village_rules", "rules", [("2026-09-25", "soon"), ("Do not dump rubbish.", "{size: 9}")]),
+    ],
+)
+def test_the_manual_s_document_passes_until_it_has_a_mistake(item: str, page: str, mistakes):
+    manual = (ROOT / f"docs/subjects/{page}.md").read_text("utf-8")
+    document = re.findall(r"(?ms)\.yaml <<'END'\n(.*?)^END$", manual)[0]
+
+    assert is_valid_document(document, item)
+    assert not is_valid_document("colour: red\n", item)
+    assert [mistake for mistake in mistakes if is_valid_document(document.replace(*mistake), item)] == []
 
 
 def choices_in_comments(name: str) -> list[tuple[str, str]]:

@@ -11,6 +11,7 @@ from dataclasses import replace
 from generator.core.config.strict_yaml.yaml_result import Lines, YamlProblem, YamlText
 from generator.core.values.item import TableSchema
 from generator.core.values.size_limits import ReadLimits
+from generator.read.documents.document_grid import damaged_rows, document_grid, unread_document
 from generator.read.documents.document_keys import KeyedRow, main_list
 from generator.read.documents.elections.count_rows import count_label
 from generator.read.documents.elections.stated_seats import seats_part, stated_seats
@@ -19,16 +20,9 @@ from generator.read.documents.elections.tally_columns import TallyBlock
 from generator.read.documents.elections.tally_notes import TallyNotes
 from generator.read.documents.elections.tally_rows import Note, names_without_votes, read_tally_grid
 from generator.read.formats.cells.grid import Grid
-from generator.read.formats.cells.header_names import Vocabulary
-from generator.read.formats.cells.text_file import TextProblem, swallowing_lines
+from generator.read.formats.cells.text_file import TextProblem
 from generator.read.grids.heading.split_tables import row_texts
 from generator.read.grids.layouts.split_amounts import split_cells
-from generator.read.tables.committed_grid import (
-    committed_grid,
-    grid_by_shape,
-    lines_with_inner_markers,
-    unmerged_rows,
-)
 
 _Parts = Mapping[str, TableSchema]
 
@@ -39,16 +33,14 @@ def tally_document(text: str, head: TableSchema, parts: _Parts, limits: ReadLimi
     schema = parts[main]
     notes = TallyNotes(head, parts)
     try:
-        grid = _grid(text, schema, limits)
+        grid = document_grid(text, schema, limits)
         rows = list(_rows(grid, notes, head, parts))
     except TextProblem as problem:
-        facts = {name: str(fact) for name, fact in problem.facts.items()}
-        return YamlText(None, {}, (YamlProblem(problem.code, problem.line or 1, facts),))
+        return unread_document(problem)
     if not rows:
         return YamlText(None, {}, (YamlProblem("rows-missing", 1),))
     _fill_first_round(rows, schema)
-    notes.doubts += (YamlProblem("row-swallowed", line) for line in swallowing_lines(text, grid.separator))
-    notes.doubts += (YamlProblem("row-unmerged", line) for line in lines_with_inner_markers(grid))
+    notes.doubts += damaged_rows(text, grid)
     lines: Lines = {(key,): line for key, line in notes.top.lines.items()}
     for index, row in enumerate(rows):
         lines[main, index] = row.line
@@ -68,19 +60,6 @@ def _fill_first_round(rows: Sequence[KeyedRow], schema: TableSchema) -> None:
         if named and all(row.cells.get(name) != first for row in rows):
             for row in rows[: named[0]]:
                 row.cells[name] = first
-
-
-def _grid(text: str, schema: TableSchema, limits: ReadLimits) -> Grid:
-    grid, matches = committed_grid(text, Vocabulary(schema).field_called, len(schema.short.ask), limits)
-    if not matches and grid.width == 1:
-        # A header of candidates' names has no known word that would reveal its separator.
-        grid = grid_by_shape(text)
-    filled = [index for index in range(len(grid.rows)) if row_texts(grid, index)]
-    if len(filled) > limits.tally_rows:
-        raise TextProblem("rows-too-many", filled[limits.tally_rows] + 1, {"limit": limits.tally_rows})
-    if unmerged := unmerged_rows(grid):
-        raise TextProblem("row-unmerged", unmerged[0] + 1)
-    return grid
 
 
 def _rows(grid: Grid, notes: TallyNotes, head: TableSchema, parts: _Parts) -> Iterator[KeyedRow]:

@@ -12,7 +12,7 @@ from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.config.strict_yaml.yaml_result import YamlProblem, YamlText
 from generator.core.values.conflict_markers import marker_line
 from generator.core.values.item import TableSchema
-from generator.core.values.text_layout import PREAMBLE, keyed_layouts
+from generator.core.values.text_layout import PREAMBLE, Layout, keyed_layouts
 from generator.read.documents.document_keys import field_for, leaves, main_list
 from generator.read.documents.prose.articles import RulesBody, WrittenArticle, article_rows, find_articles
 from generator.read.documents.prose.days import day_in
@@ -87,6 +87,7 @@ class RunningText(NamedTuple):
     positions: tuple[int, ...]  # the positions of the published anchors, if they may differ from the rows'
     broken_at: int | None  # the line at which the numbering fails
     was_numbered: bool  # whether version 0.5 gave the passages numbers of its own
+    layouts: list[list[Layout]]  # the layouts of each article's paragraphs
 
 
 def articles_in(value: str | Sequence[str], schema: TableSchema) -> RunningText:
@@ -96,11 +97,12 @@ def articles_in(value: str | Sequence[str], schema: TableSchema) -> RunningText:
         (min(article.texts), {name: cell for name, cell in cells.items() if cell})
         for article, cells in zip(body.articles, article_rows(body.articles, schema), strict=True)
     ]
+    layouts = body.layouts if body.preamble else body.layouts[1:]
     if isinstance(value, str) and (escaped := with_markup_as_text(value)) != value:
         released = _bare_body(escaped)
         positions = released_positions(body.articles, released.articles)
-        return RunningText(rows, positions, body.broken_at, released.was_numbered)
-    return RunningText(rows, (), body.broken_at, body.was_numbered)
+        return RunningText(rows, positions, body.broken_at, released.was_numbered, layouts)
+    return RunningText(rows, (), body.broken_at, body.was_numbered, layouts)
 
 
 def _bare_body(value: str | Sequence[str]) -> RulesBody:

@@ -5,13 +5,14 @@ from __future__ import annotations
 from generator.importer.account.source_lines import OPEN
 from generator.importer.documents.recognise_document import RecognisedDocument, recognise_document
 from generator.read.documents.document_yaml import rows_of
-from generator.read.formats.office.text_blocks import DocumentTable
+from generator.read.formats.office.text_blocks import DocumentTable, Paragraph
 from tests.support.counties import sample_config
 
 
-def read(*rows: str) -> RecognisedDocument:
+def read(*rows: str, below: str = "") -> RecognisedDocument:
     item = sample_config().catalogue.versions["village_rules"][-1]
-    return recognise_document(item, [DocumentTable(tuple(tuple(row.split(",")) for row in rows))])
+    table = DocumentTable(tuple(tuple(row.split(",")) for row in rows))
+    return recognise_document(item, [table, Paragraph(below)] if below else [table])
 
 
 def column(rules: RecognisedDocument, name: str) -> list[str]:
@@ -32,7 +33,7 @@ def test_an_unknown_column_of_numbers_labels_the_articles():
 
 
 def test_only_a_column_of_persons_is_asked_about():
-    rules = read("序号,内容,状态,起草人", "1,扫路。,已废止,甲春")
+    rules = read("序号,内容,状态,起草人", "1,扫路。,已废止,甲春", below="特此公布。")
 
     (question,) = (line for line in rules.lines if line.disposition == OPEN)
 
@@ -41,6 +42,6 @@ def test_only_a_column_of_persons_is_asked_about():
 
 
 def test_a_table_without_a_heading_for_the_text_gets_one_error():
-    rules = read("Ref,Wording,State", "1,Be kind.,Repealed")
+    rules = read("Ref,Says,State", "1,Be kind.,Repealed")
 
-    assert [error.code for error in rules.tally_errors] == ["key-absent"]
+    assert [error.code for error in rules.tally_errors] == ["header-absent"]
