@@ -54,7 +54,12 @@ from generator.read.registers.held_displays import with_holds
 from generator.read.registers.link_file import link_findings
 from generator.read.registers.marks_file import mark_findings
 from generator.read.registers.publications_file import PERIOD_FORMS, read_register
-from generator.read.stored.exact_keys import as_first_published, needs_exact_keys, with_exact_keys
+from generator.read.stored.exact_keys import (
+    as_first_published,
+    may_have_read_otherwise,
+    needs_exact_keys,
+    with_exact_keys,
+)
 from generator.read.stored.reading_options import reading_options
 from generator.read.tables.csv_file import decode_csv, read_as_shown, read_csv
 from generator.read.tables.published_rows import QUESTIONS_ON_ROWS, was_asked
@@ -536,8 +541,8 @@ class PackageReader:
         path = file.display_path
         head, parts = self._document_readers(item, content, path)
         document = read_document(content, path, head, parts, file.parse_yaml, village=village)
-        # The log is slow to read, and a document whose file may be downloaded has no unknown key.
-        if document[0].written is None and not document[0].layouts:
+        # The log is slow to read, and most documents were read in the same way by every release.
+        if not may_have_read_otherwise(document[0], document[1]):
             return document
         as_published = as_first_published(head, content, path, self._shown)
         if as_published is head:

@@ -1,4 +1,4 @@
-"""Writes a corrected document in the format of its file: YAML, Markdown, plain text or a tally's CSV.
+"""Writes a corrected document in the format of its file: YAML, Markdown, plain text or CSV.
 
 A *tally* is an election's result as a table, with a row for each candidate.
 """
@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Mapping
+from itertools import zip_longest
 
 from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.config.strict_yaml.yaml_reader import read_spans
@@ -14,8 +15,8 @@ from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem, TableSchema
 from generator.core.values.names import language_of_headings, names_in
-from generator.read.documents.amendments.change_marks import read_mark
-from generator.read.documents.document_file import known_values
+from generator.read.documents.amendments.change_marks import read_mark, read_note
+from generator.read.documents.document_file import known_values, typed_document
 from generator.read.documents.document_keys import field_for, main_list
 from generator.read.documents.document_yaml import document_text, fields_of, meant_fields, rows_of
 from generator.read.documents.full_form import full_form
@@ -102,7 +103,7 @@ def _versions(
     if format_of(name) == "yaml":
         yield document_text(item, fields, language=language).content.decode()
     elif format_of(name) == "csv":
-        yield _tally(item, fields, language)
+        yield _table(item, fields, language)
     else:
         yield from _texts(item, fields, language)
 
@@ -111,9 +112,12 @@ def _has_other_text(stored: str, name: str, item: DisclosureItem, fields: _Field
     """Return whether a readable document has text that is not among its ``fields``, or their names."""
     if not fields:
         return False
-    if format_of(name) == "yaml":
-        record = full_form(read_yaml(stored), item.schema, item.parts, name).value
-        return bool(read_spans(stored)[1]) or known_values(record, item.schema, item.parts) != record
+    if format_of(name) == "yaml" and read_spans(stored)[1]:
+        return True
+    if format_of(name) == "yaml" or (format_of(name) == "csv" and item.layout != "election"):
+        typed = typed_document(stored, name, item.schema, item.parts)
+        record = full_form(typed, item.schema, item.parts, name).value
+        return known_values(record, item.schema, item.parts) != record
     table = split_table(stored) if format_of(name) == "csv" else None
     if table is None:
         return False
@@ -140,9 +144,7 @@ def _edited(text: str, fields: _Fields, read: Callable[[str], _Fields]) -> str:
             former = old[key]
             new = fields[key]
             if former not in text:
-                # In an amendment's file, a key says what the mark before the field's text says.
-                former = read_mark(former)[1] or former
-                new = read_mark(new)[1]
+                former, new = _as_written(former, new)
             # The old value may occur several times. Keep the first replacement that leaves fewer fields
             # wrong.
             places = re.finditer(re.escape(former), text)
@@ -151,6 +153,19 @@ def _edited(text: str, fields: _Fields, read: Callable[[str], _Fields]) -> str:
                 (attempt for attempt in tries if fields.items() - read(attempt).items() < wrong), text
             )
     return text
+
+
+def _as_written(former: str, new: str) -> tuple[str, str]:
+    """Return the part of an article that changed, without what the reader adds from keys and headings."""
+    pairs = zip_longest(former.splitlines(), new.splitlines(), fillvalue="")
+    changed = [pair for pair in pairs if pair[0] != pair[1]]
+    if len(changed) == 1 and all(changed[0]):
+        former, new = changed[0]
+    former_note = read_note(former)
+    new_note = read_note(new)
+    if former_note and new_note and former_note[0] == new_note[0]:
+        return former_note[1], new_note[1]
+    return read_mark(former)[1] or former, read_mark(new)[1]
 
 
 def _texts(item: DisclosureItem, fields: _Fields, language: str) -> Iterator[str]:
@@ -169,8 +184,8 @@ def _texts(item: DisclosureItem, fields: _Fields, language: str) -> Iterator[str
     yield f"---\n{document_text(item, fields, language=language).content.decode()}---\n"
 
 
-def _tally(item: DisclosureItem, fields: _Fields, language: str) -> str:
-    """Return a row for each candidate, with the cells of its round and post in further columns."""
+def _table(item: DisclosureItem, fields: _Fields, language: str) -> str:
+    """Return a row for each article or candidate, with a candidate's round and post in further columns."""
     part = main_list(item.parts)
     rows = rows_of(fields, part)
     for name, schema in item.parts.items():

@@ -146,7 +146,8 @@ def _unknown_key_findings(
         else:
             extras.append(Extra(key, shown, place, texts[key]))
     yield from (finding for finding in extra_findings(extras, schema, present | remarks) if finding.is_error)
-    left_off = [extra for extra in extras if extra.name not in document.quoted_keys]
+    refused = {doubt.facts.get("key") for doubt in document.doubts}
+    left_off = [extra for extra in extras if extra.name not in {*document.quoted_keys, *refused}]
     yield from (
         finding for finding in extra_findings(left_off, schema, present | remarks) if not finding.is_error
     )

@@ -22,6 +22,7 @@ _Rows = Mapping[int, Sequence[str]]
 _OF_NUMBERS = (KeyRole.ARTICLE, KeyRole.NUMBER, KeyRole.SERIAL)
 _MOST_ROWS_ABOVE = 20
 _LONGEST_NUMBER = 20
+_LONGEST_COMPOUND = 6
 
 
 def rules_table_document(
@@ -105,7 +106,18 @@ def _text_heading(headings: Sequence[str], schema: TableSchema) -> str:
     choices = [heading for heading in headings if key_role(heading) is KeyRole.TEXT]
     choices += (heading for heading in headings if role_for(heading, schema) == "text")
     choices += (heading for heading in headings if key_role(heading) is KeyRole.ARTICLE)
+    compounds = [heading for heading in headings if key_role(_last_word(heading)) is KeyRole.TEXT]
+    if len(compounds) == 1:
+        choices += compounds
     return choices[0] if choices else ""
+
+
+def _last_word(heading: str) -> str:
+    """Return the noun that ends a short heading, such as "rule_text" or 条款内容; "" for a longer text."""
+    if not heading.isascii():
+        return heading[-2:] if len(heading) <= _LONGEST_COMPOUND else ""
+    words = heading.replace("_", " ").split()
+    return words[-1] if len(words) == 2 else ""
 
 
 def _entry(cells: Sequence[str], headings: Sequence[str], line: int) -> KeyedRow:
@@ -125,6 +137,7 @@ def _number_heading(
     choices += (heading for heading in headings if heading and role_for(heading, schema) == "number")
     # A column that only counts the rows gives way to the numbers of the adopted text.
     choices.sort(key=lambda heading: key_role(heading) is not KeyRole.ARTICLE)
+    choices += (heading for heading in headings if key_role(_last_word(heading)) is KeyRole.NUMBER)
     if not field_for(headings[0], schema) and not field_for(headings[0], head):
         choices.append(headings[0])
     for heading in choices:
@@ -156,7 +169,8 @@ def _key_and_value(cell: str) -> tuple[str, str]:
 
 def _read_line_above(cells: Sequence[str], line: int, top: KeyedRow, head: TableSchema) -> None:
     """Add a key with its value, the title, or a paragraph of the preamble to ``top``."""
-    key, value = _key_and_value(cells[0])
+    text = cells[0].removeprefix("# ")
+    key, value = _key_and_value(text)
     if len(cells) == 2 and not value:
         value = cells[1]
     elif len(cells) > 1:
@@ -164,7 +178,7 @@ def _read_line_above(cells: Sequence[str], line: int, top: KeyedRow, head: Table
     elif not value or not (field_for(key, head) or key_role(key) or key.lower() in head.unshown):
         has_title = any(role_for(known, head) == "lead" for known in top.cells)
         key = head.name_of("text" if has_title else "lead") or ""
-        value = cells[0]
+        value = text
     top.cells[key] = f"{top.cells.get(key, '')}\n{value}".strip()
     top.lines.setdefault(key, line)
 
@@ -184,8 +198,7 @@ def _article(entry: KeyedRow, number: str, text: str, schema: TableSchema) -> Ke
             raise TextProblem("row-unread", entry.line)
         elif heading == text or (number and role_for(heading, schema) == "number" and cell.isdecimal()):
             continue
-        elif key_role(heading) is KeyRole.CHANGES or role_for(heading, schema) == "text":
-            # A status may overturn its article in any words, so it is always quoted with the text.
+        elif role_for(heading, schema) == "text":
             cells[text_name] = f"{cells.get(text_name, '')}\n{labelled(heading, cell)}".strip()
         else:
             cells[heading] = cell
@@ -193,17 +206,30 @@ def _article(entry: KeyedRow, number: str, text: str, schema: TableSchema) -> Ke
 
 
 def _take_shared_columns(articles: Sequence[KeyedRow], top: KeyedRow, head: TableSchema) -> None:
-    """Move to ``top`` each column in which all articles have the same date, village or year."""
+    """Move to ``top`` each column in which all articles have the same title, date, village or year."""
     if not articles:
         return
     for heading, cell in list(articles[0].cells.items()):
-        field = field_for(heading, head)
-        is_of_head = heading.lower() in head.unshown or (field is not None and field.type == "date")
+        key = _head_key(heading, head)
         is_shared = all(article.cells.get(heading) == cell for article in articles)
-        if is_of_head and is_shared and top.cells.setdefault(heading, cell) == cell:
-            top.lines.setdefault(heading, articles[0].line)
-            for article in articles:
-                del article.cells[heading]
+        stated = [other for other in top.cells if _head_key(other, head) == key]
+        # The title of a lone article is its own.
+        is_own_title = key == head.name_of("lead") and len(articles) == 1
+        if not key or not is_shared or is_own_title or any(top.cells[other] != cell for other in stated):
+            continue
+        if not stated:
+            top.cells[key] = cell
+            top.lines[key] = articles[0].line
+        for article in articles:
+            del article.cells[heading]
+
+
+def _head_key(heading: str, head: TableSchema) -> str:
+    """Return the top-level key that a column may stand for, or ""."""
+    if heading.lower() in head.unshown:
+        return heading
+    field = field_for(heading, head)
+    return field.name if field and (field.type == "date" or field.role == "lead") else ""
 
 
 def _keep_numbers(articles: Sequence[KeyedRow], schema: TableSchema) -> None:

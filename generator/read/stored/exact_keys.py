@@ -11,10 +11,12 @@ Nor may it take the asterisks out of a published article.
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Mapping
 from dataclasses import replace
 
 from generator.core.values.english_names import english_name
 from generator.core.values.item import DisclosureItem
+from generator.core.values.table import Table
 from generator.read.folders.shown_files import ShownFiles
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.simplified import simplified
@@ -59,6 +61,16 @@ def hides_unknown_keys(content: bytes, path: str, shown: ShownFiles) -> bool:
     """Return whether a document was published without the keys that its schema lacks."""
     edition = shown.first_reader(path, hashlib.sha256(content).hexdigest())
     return reading_options(edition).hides_unknown_keys
+
+
+def may_have_read_otherwise(head: Table, parts: Mapping[str, Table]) -> bool:
+    """Return whether a document has Markdown, or may have an unknown key."""
+    # A file with an unknown key may not be downloaded, unless the key was quoted in an article.
+    if head.written is not None or head.layouts:
+        return True
+    books = (table for table in parts.values() if table.schema.is_rule_book)
+    texts = (text for book in books for text in book.texts.get(book.schema.name_of("text") or "", ()))
+    return any(":" in text or "：" in text for text in texts)
 
 
 def as_first_published(reader: TableReader, content: bytes, path: str, shown: ShownFiles) -> TableReader:

@@ -188,7 +188,9 @@ def force_note(village_data: VillageData, resource: Resource) -> str:
 
 def may_be_quoted(village_data: VillageData, edition: EditionStatus) -> bool:
     """Return whether an edition's articles, as amended, are known to be those that apply."""
-    return not (edition.rivals or edition.amended.unapplied or force_note(village_data, edition.resource))
+    if edition.rivals or edition.amended.unapplied or edition.text.has_statuses:
+        return False
+    return not force_note(village_data, edition.resource)
 
 
 def rules_statement(village_data: VillageData) -> Answer | None:

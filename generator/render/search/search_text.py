@@ -31,6 +31,7 @@ from generator.render.village.period.row_summaries import figure_cells
 from generator.subjects.elections.election_file import read_election
 from generator.subjects.finance.ledger_file import ledger_file
 from generator.subjects.finance.rows import EntryKind
+from generator.subjects.rules.article_status import status_notes
 
 # The kinds of anchor of a line: none, or the n-th table row, article or step of the page.
 PLAIN = ""
@@ -305,7 +306,9 @@ def _labelled(field: Field, text: str, wording: IndexWording) -> str:
 
 def _article_lines(articles: Sequence[ShownArticle]) -> Iterator[str]:
     for article in articles:
-        yield one_line(f"{article.cited} {article.title}{CELL}{' '.join(article.texts)}")
+        # A result may show only a part of the text, so the status is put beside the article's name.
+        name = " ".join((article.cited, article.title, *status_notes(article.lines)))
+        yield one_line(f"{name}{CELL}{' '.join(article.texts)}")
 
 
 def _step_lines(table: Table, wording: IndexWording) -> Iterator[str]:

@@ -258,8 +258,8 @@ def _rules_rows(village_data: VillageData) -> Iterator[AnswerLine]:
     """Yield what the current edition changed, or else the titles or texts of its first articles."""
     edition = editions.current_edition(village_data)
     statute = statute_view(village_data, edition.resource) if edition else None
-    # An amendment in prose may have changed any article, so none is quoted.
-    if edition is None or statute is None or edition.amended.unapplied:
+    # An amendment in prose may have changed any article, and a status may repeal one, so none is quoted.
+    if edition is None or statute is None or edition.amended.unapplied or edition.text.has_statuses:
         return
     if changes := counted_changes(edition, statute):
         for mark, articles in changes:

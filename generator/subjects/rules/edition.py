@@ -11,13 +11,14 @@ from generator.core.values.per_village import per_village
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 from generator.core.values.text_layout import PREAMBLE
-from generator.read.documents.amendments.change_marks import read_link
+from generator.read.documents.amendments.change_marks import KeyRole, read_link, read_mark
 from generator.read.documents.amendments.text_kind import is_amending
 from generator.read.documents.edition_titles import says_draft, subject_in
 from generator.read.documents.prose.frame import is_annex
 from generator.read.documents.prose.rules_dates import Amendment, latest_amendment, mentions_adoption
 from generator.read.formats.cells.article_numbers import UNNUMBERED, is_article
 from generator.subjects.rules.article import Article, ArticleLine, articles_in_table, lines_in
+from generator.subjects.rules.article_status import status_notes
 
 RULES = "village_rules"
 
@@ -69,9 +70,17 @@ class Edition:
         stages = (table for table in self.resource.parts.values() if table.schema.name_of("stage"))
         return bool(self.adopted_on or self.effective_from) and all(map(len, stages))
 
+    @cached_property
+    def has_statuses(self) -> bool:
+        """Return whether a note may put one of the articles out of force."""
+        return any(status_notes(article.lines) for article in self.articles)
+
     @property
     def article_count(self) -> int | None:
         """Return the number of articles, or None if a count could mislead."""
+        marks = (read_mark(line.text)[0] for article in self.articles for line in article.lines[:1])
+        if self.has_statuses or KeyRole.REPEAL in marks:
+            return None
         annexes = dropwhile(lambda article: not any(map(is_annex, article.opens)), self.articles[1:])
         if any(annex.is_numbered for annex in annexes) or self._has_supplement():
             # The points of an annex or a supplement may or may not count as articles.

@@ -7,9 +7,10 @@ from pathlib import Path
 import pytest
 
 from generator.core.config.county_config import load_config
+from generator.importer.documents.keep_format import in_format_of
 from generator.read.documents.document_yaml import fields_of
 from tests.support.cli import cunwu
-from tests.support.counties import written
+from tests.support.counties import sample_config, written
 from tests.support.sample import ROOT, lean_sample
 
 pytestmark = pytest.mark.slow
@@ -42,6 +43,25 @@ def test_other_rules_are_written_into_the_text_file(county: Path):
 
     stored, source = (county / VILLAGE / file).read_bytes(), (ROOT / VILLAGE / record).read_bytes()
     assert fields_of(item, stored, file) == fields_of(item, source)
+
+
+@pytest.mark.parametrize(("old", "new"), [("20 tables", "25 tables"), ("In force", "Suspended")])
+def test_rules_in_csv_keep_their_status_column(old: str, new: str):
+    item = sample_config().catalogue.versions["village_rules"][-1]
+    stored = "number,text,status\n1,At most 20 tables.,In force\n2,Burn straw.,Repealed\n"
+    corrected = stored.replace(old, new).encode()
+
+    assert (
+        in_format_of("2026.csv", stored.encode(), item, fields_of(item, corrected, "2026.csv")) == corrected
+    )
+
+
+def test_an_article_is_added_to_rules_in_csv():
+    item = sample_config().catalogue.versions["village_rules"][-1]
+    stored = b"number,text,status\n1.1,Burn straw.,Repealed\n"
+    fields = fields_of(item, stored + b"1.2,Pen your hens.,\n", "2026.csv")
+
+    assert fields_of(item, in_format_of("2026.csv", stored, item, fields), "2026.csv") == fields
 
 
 def test_a_tally_that_cannot_hold_the_notices_is_left_alone(county: Path):

@@ -50,12 +50,19 @@ def test_other_marks_stay_text(tmp_path, text: str):
 
 
 @pytest.mark.parametrize(
-    ("edition", "text"),
-    [("5", "Carry **no goats**.\nfine：50 yuan"), ("6", "Carry no goats.\nfine: 50 yuan")],
+    ("article", "edition", "text"),
+    [
+        ("text: Carry **no goats**.", "5", "Carry **no goats**."),
+        ("text: Carry **no goats**.", "6", "Carry no goats."),
+        ("{text: Row., fine: 50 yuan}", "5", "Row.\nfine：50 yuan"),
+        ("{text: Row., fine: 50 yuan}", "6", "Row.\nfine: 50 yuan"),
+        ("{内容: 扫路。, 状态: 暂停施行}", "5", "扫路。"),
+        ("{内容: 扫路。, 状态: 暂停施行}", "6", "扫路。\n状态：暂停施行"),
+    ],
 )
-def test_a_published_article_keeps_its_wording(tmp_path, edition: str, text: str):
+def test_a_published_article_keeps_its_wording(tmp_path, article: str, edition: str, text: str):
     county = SmallCounty(tmp_path)
-    county.put("village_rules/2026.yaml", "articles:\n  - text: Carry **no goats**.\n    fine: 50 yuan\n")
+    county.put("village_rules/2026.yaml", f"articles:\n  - {article}\n")
     county.log_as_published("village_rules/2026.yaml", edition=edition)
 
     (record,) = county.book(TODAY).items["village_rules"]

@@ -39,6 +39,8 @@ def texts_of(edition) -> list[str]:
         "rule,text\n1,Be kind.\n2,Pen your hens.\n",
         "No.;Article\n1;Be kind.\n2;Pen your hens.\n",
         "article_no,wording\nArticle 1,Be kind.\nArticle 2,Pen your hens.\n",
+        "rule_id,rule_text\n1,Be kind.\n2,Pen your hens.\n",
+        "条款,条款内容\n第一条,Be kind.\n第二条,Pen your hens.\n",
         "序号,条款,内容\n1,第一条,Be kind.\n2,第二条,Pen your hens.\n",
     ],
 )
@@ -71,6 +73,13 @@ def test_the_title_and_the_date_are_not_articles(read, text: str):
     assert texts_of(edition) == ["Be kind."]
 
 
+def test_a_title_on_every_row_is_the_title_of_the_rules(read):
+    edition = edition_in(read("title,text\nFerry rules,Be kind.\nFerry rules,Row slowly.\n"))
+
+    assert edition.title == "Ferry rules"
+    assert [article.title for article in edition.articles] == ["", ""]
+
+
 def test_a_status_is_shown_with_its_article(read):
     edition = edition_in(read("状态,条,内容\n,1,扫路。\n暂停施行,2,可以烧秸秆。\n"))
 
@@ -85,6 +94,7 @@ def test_a_status_is_shown_with_its_article(read):
         ("number,text,text\n1,Be kind.,Be calm.\n", "header-duplicate"),
         ("number,text\n1,Be kind.\n2,Be calm.\nTotal,2\n", "row-unread"),
         ("number,text\n", "rows-missing"),
+        ("number,text,ended\n1,Be kind.,20260901\n", "key-unknown"),
     ],
 )
 def test_an_unreadable_table_gets_one_error(read, text: str, code: str):

@@ -22,7 +22,7 @@ ArticleNumber = tuple[int, ...]
 
 _KEYS = MeaningWords("change_keys")
 _MARKED = lazy_regex(r"(?s)[\[【(（]([^\]】)）]{1,20})[\]】)）]\s*(.*)")
-_LINK = lazy_regex(r"([^:：]{1,20})[:：]\s*(\S.*)")
+_NOTE = lazy_regex(r"([^:：]{1,40})[:：]\s*(\S.*)")
 
 
 class KeyRole(StrEnum):
@@ -87,11 +87,17 @@ def has_mark(text: str) -> bool:
     return text.startswith("[") and read_mark(text)[0] in ACTIONS
 
 
+def read_note(paragraph: str) -> tuple[str, str] | None:
+    """Return the heading and the value of a line such as "Status: Repealed"; None for any other."""
+    match = _NOTE.fullmatch(paragraph)
+    return (match[1], match[2]) if match else None
+
+
 def read_link(paragraph: str) -> tuple[KeyRole, str] | None:
     """Return the role and the value of a line such as "Amends: 2026-07-20"; None for any other."""
-    match = _LINK.fullmatch(paragraph)
-    if match and (role := key_role(match[1])) in LINKS:
-        return role, match[2]
+    note = read_note(paragraph)
+    if note and (role := key_role(note[0])) in LINKS:
+        return role, note[1]
     return None
 
 
