@@ -11,6 +11,7 @@ from generator.importer.import_options import ImportOptions
 from generator.importer.import_run import ImportRun
 from generator.importer.read.cell_edits import with_cells, with_edits
 from generator.importer.read.following_balances import following_balances, has_edited_balances
+from generator.importer.read.yaml_lists import payments_workbook
 from generator.importer.recognise.answers.given_rows import answers_for
 from generator.importer.recognise.identity.own_words import own_words
 from generator.importer.recognise.join_tables import closings_before
@@ -22,7 +23,6 @@ from generator.importer.recognise.recognise_tables import recognise_tables
 from generator.importer.recognise.table_identity import GivenIdentity
 from generator.importer.recognise.trial_sheets import TrialSheet
 from generator.importer.workbooks.open_file import holds_anything, open_workbook
-from generator.importer.workbooks.yaml_lists import payments_workbook
 from generator.read.formats.cells.grid import Grid, Workbook
 from generator.read.formats.cells.row_words import Role
 from generator.read.formats.decode_text import decode_or_none, encoded_like

@@ -37,13 +37,13 @@ from generator.read.documents.quoted_values import (
     quote_values_in_words,
 )
 from generator.read.documents.split_sentences import with_whole_sentences
+from generator.read.documents.status_keys import take_statuses
 from generator.read.documents.typed_articles import (
     is_rule,
     mark_unnumbered,
     number_articles,
     take_chapters,
     take_own_keys,
-    unquoted_keys,
 )
 from generator.read.documents.unordered_dates import settle_dates
 from generator.read.formats.cells.article_numbers import is_article
@@ -106,7 +106,7 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts, file: str = 
         if date_by_amendment(top, head):
             quote_undated_votes(top, lists, head, parts)
         take_own_keys(top, lists[main], head, parts[main])
-        doubts += unquoted_keys(lists[main], head, parts[main])
+        doubts += take_statuses(lists[main], head, parts[main])
         doubts += mark_unnumbered(lists[main], parts[main])
     quoted = quote_values_in_words(top, lists, head, parts) if lists.get(main) else set()
     if lists.get(main) and head.name_of("text"):

@@ -15,8 +15,7 @@ from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import TableSchema
 from generator.core.values.surnames import SURNAMES
-from generator.read.documents.amendments.change_marks import KeyRole, key_role
-from generator.read.documents.document_keys import KeyedRow, field_for, labelled, leaves
+from generator.read.documents.document_keys import KeyedRow, labelled, leaves
 from generator.read.documents.prose.days import DAY
 from generator.read.documents.prose.frame import organisations
 from generator.read.formats.cells.article_numbers import (
@@ -51,7 +50,8 @@ def _is_withheld(key: str, head: TableSchema) -> bool:
     return key.lower() in head.unshown or bool(personal_heading(key, of_persons=True))
 
 
-def _is_never_shown(key: str, head: TableSchema) -> bool:
+def is_never_shown(key: str, head: TableSchema) -> bool:
+    """Return whether a key names persons, or is one that the schema keeps off the site."""
     return _is_withheld(key, head) or is_person_heading(key) or key.endswith(("人", "员"))
 
 
@@ -59,7 +59,7 @@ def may_be_shown(key: str, value: object, head: TableSchema) -> bool:
     """Return whether an unknown key holds a rule, or a short value that is not personal."""
     if is_rule(key, value, head):
         return True
-    if _is_never_shown(key, head):
+    if is_never_shown(key, head):
         return False
     text = "、".join(leaves(value))
     # A date has as many digits as a phone number.
@@ -81,10 +81,7 @@ def take_own_keys(top: KeyedRow, rows: list[KeyedRow], head: TableSchema, schema
     text = schema.name_of("text") or ""
     known = {field.name for field in schema.fields}
     keys = {
-        key
-        for row in rows
-        for key in row.cells.keys() - known
-        if may_be_shown(key, row.cells[key], head) or _is_status(key, head)
+        key for row in rows for key in row.cells.keys() - known if may_be_shown(key, row.cells[key], head)
     }
     for cells in (row.cells for row in rows if keys & row.cells.keys()):
         text_keys = [key for key in cells if cells[key] and key in (text, *keys)]
@@ -95,24 +92,6 @@ def take_own_keys(top: KeyedRow, rows: list[KeyedRow], head: TableSchema, schema
         position = sum(row.line <= top.lines[key] for row in rows)
         role = "lead" if rows[position:] else "chapter"
         rows.insert(position, passage(key, top.cells.pop(key), top.lines[key], schema, role))
-
-
-def _is_status(key: str, head: TableSchema) -> bool:
-    return not head.has_plain_articles and key_role(key) is KeyRole.CHANGES
-
-
-def unquoted_keys(rows: Sequence[KeyedRow], head: TableSchema, schema: TableSchema) -> Iterator[YamlProblem]:
-    """Yield an error for each key that was too much like personal data to be quoted with its article.
-
-    The key cannot be left off the site either, because it may say that the article is repealed.
-    """
-    if head.has_plain_articles:
-        return
-    lines = {key: row.line for row in reversed(rows) for key, cell in row.cells.items() if cell}
-    for key, line in lines.items():
-        if not field_for(key, schema) and not _is_never_shown(key, head):
-            known = "text, status" if key.isascii() else "内容、状态"
-            yield YamlProblem("key-unknown", line, {"key": key, "known": known})
 
 
 def _quoted(key: str, value: object, head: TableSchema) -> object:

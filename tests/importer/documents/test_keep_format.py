@@ -50,10 +50,9 @@ def test_rules_in_csv_keep_their_status_column(old: str, new: str):
     item = sample_config().catalogue.versions["village_rules"][-1]
     stored = "number,text,status\n1,At most 20 tables.,In force\n2,Burn straw.,Repealed\n"
     corrected = stored.replace(old, new).encode()
+    fields = fields_of(item, corrected, "2026.csv")
 
-    assert (
-        in_format_of("2026.csv", stored.encode(), item, fields_of(item, corrected, "2026.csv")) == corrected
-    )
+    assert in_format_of("2026.csv", stored.encode(), item, fields) == corrected
 
 
 def test_an_article_is_added_to_rules_in_csv():
