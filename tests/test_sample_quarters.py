@@ -17,8 +17,8 @@ VILLAGES = ("hexin", "qingshi", "shiqiao", "zhuyuan")
 QUARTERS = tuple(map(Period.parse, ("2025Q4", "2026Q1", "2026Q2", "2026Q3")))
 # Zhuyuan has not yet put up its ledger of September.
 WHOLE = [(village, q) for village in VILLAGES for q in QUARTERS if (village, q.text) != ("zhuyuan", "2026Q3")]
-# These three came to the county on 1 July.
-WHOLE += [(village, QUARTERS[-1]) for village in ("fengxiang", "meiling", "tongzi")]
+# Tongzi came to the county on 1 July.
+WHOLE.append(("tongzi", QUARTERS[-1]))
 # Item: what tells a row from the others, its opening and its closing.
 CARRIED = {
     "debts": ("编号", "期初余额", "期末余额"),

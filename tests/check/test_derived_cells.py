@@ -46,7 +46,7 @@ def test_a_county_without_what_follows_reads_as_the_one_that_says_it(tmp_path):
             assert not here.is_held_back
             emptied += here.table.is_completed
 
-    assert emptied == 139
+    assert emptied == 129
 
 
 def test_a_corrected_amount_is_one_line_and_nothing_else_has_to_follow(tmp_path):

@@ -13,6 +13,7 @@ from pathlib import Path
 
 _CHECKOUT = Path(__file__).parents[2]
 _FOLDERS = ("content", "content_private", "schemas", "site_config")
+_ENGLISH_PLACES = ("riverside", "yunling/fengxiang", "yunling/meiling")
 
 
 @cache
@@ -30,9 +31,10 @@ def chinese_sample() -> Path:
 
 
 def remove_english(root: Path) -> None:
-    """Remove Willow Village's township, the English rates and the English site from a copy of the sample."""
-    shutil.rmtree(root / "content/riverside")
-    shutil.rmtree(root / "content_private/riverside")
+    """Remove the English villages, the English rates and the English site from a copy of the sample."""
+    for place in _ENGLISH_PLACES:
+        shutil.rmtree(root / "content" / place)
+        shutil.rmtree(root / "content_private" / place)
     (root / "content/README.md").unlink()
     _drop_lines(root / "content/_county/subsidy_standard/2026.csv", "County agriculture bureau")
     _drop_lines(root / "site_config/county.yaml", "languages:")

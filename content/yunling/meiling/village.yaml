@@ -1,17 +1,8 @@
 slug: meiling
-name: 梅岭村
+name: Meiling Village
 code: "999905202000"
 kind: village
-bodies:
-  - 村委会
-  - 村集体经济组织
-  - 村务监督委员会
 contacts:
-  - title: 梅岭村村务监督委员会
-    phone: "000-30020001"
-    hours: "周二、周五 9:00–17:00"
-  - title: 云岭乡农经站
-    phone: "000-30010009"
-    hours: "周一至周五 9:00–17:00"
+  - {title: Meiling supervision committee, phone: "000-30020001", hours: "Tuesday and Friday, 9:00–17:00"}
 households: "452"
 valid_from: "2026-07-01"

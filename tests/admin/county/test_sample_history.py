@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import subprocess
 import sys
+from collections import defaultdict
 from pathlib import Path
 
 import pytest
@@ -68,6 +69,28 @@ def test_the_english_village_has_the_four_subjects_and_a_project_without_a_findi
 
     assert all(items[name] for name in ("finance", "subsidy", "election", "village_rules", "projects"))
     assert [finding for records in items.values() for record in records for finding in record.findings] == []
+
+
+def test_the_english_villages_use_both_formats_for_each_public_subject_without_a_finding():
+    config = load_config(ROOT)
+    formats = defaultdict(set)
+    for village in ("willow", "meiling", "fengxiang"):
+        for item, records in open_village(config, village).items.items():
+            formats[item].update(Path(record.path).suffix for record in records)
+            assert [finding for record in records for finding in record.findings] == []
+
+    for item in ("finance", "subsidy_totals", "election", "village_rules"):
+        assert formats[item] == {".csv", ".yaml"}, item
+
+
+def test_the_three_latest_corrections_are_in_english(replayed: Path):
+    """The front page lists the latest three."""
+    log = git_text(
+        replayed, "log", "--since=2026-10-17T00:00+08:00", "--format=%s", "--grep=Correction-Reason"
+    )
+
+    assert len([subject for subject in log.splitlines() if "statement" not in subject]) == 3
+    assert git_text(replayed, "log", "--since=2026-10-17T00:00+08:00", "--grep=更正原因") == ""
 
 
 def test_the_readme_among_the_records_is_not_a_stray_file(replayed: Path):

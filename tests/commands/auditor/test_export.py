@@ -21,10 +21,10 @@ def test_a_database_is_written_and_what_is_not_in_it_is_reported(tmp_path: Path)
     done = cunwu("export", tmp_path / "out", cwd=root)
 
     assert done.returncode == 0, done.stderr
-    assert "已导出 11 个村（含乡镇、县）" in done.stdout
+    assert "已导出 9 个村（含乡镇、县）" in done.stdout
     assert "补贴、救助等名单不在其中" in done.stdout
     with sqlite3.connect(tmp_path / "out" / "county.sqlite") as database:
-        assert database.execute("SELECT count(*) FROM villages").fetchone() == (11,)
+        assert database.execute("SELECT count(*) FROM villages").fetchone() == (9,)
 
 
 def test_a_clone_without_the_lists_is_exported_and_built_but_not_published(tmp_path: Path):

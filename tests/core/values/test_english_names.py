@@ -61,7 +61,7 @@ def test_an_english_form_gives_the_same_record_as_the_chinese_one():
 
 def test_a_whole_statement_reads_the_same_below_the_english_heading():
     item = CATALOGUE.versions["finance_summary"][-1]
-    chinese = (ROOT / "content/yunling/meiling/finance_summary/2026Q3.csv").read_bytes()
+    chinese = (ROOT / "content/yunling/tongzi/finance_summary/2026Q3.csv").read_bytes()
     english = in_english(short_form, item).encode() + chinese.partition(b"\n")[2]
     expected, _findings = read_csv(chinese, "2026Q3.csv", TableReader(item.schema))
 

@@ -58,7 +58,7 @@ def build_sample(root: Path) -> None:
 
 def copy_site(sample: Path, target: Path) -> Path:
     """Return ``target`` as a copy of the sample's portal and of 青石村, for a test to change."""
-    villages = ("hexin", "shiqiao", "zhuyuan", "fengxiang", "meiling", "tongzi")
+    villages = ("hexin", "shiqiao", "zhuyuan", "tongzi")
     others = shutil.ignore_patterns("dictionary", "county", "baiyun", "qingxi", "yunling", *villages)
     return Path(shutil.copytree(sample / "site", target, ignore=others))
 

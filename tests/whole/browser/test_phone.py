@@ -108,4 +108,4 @@ def test_without_javascript_every_village_is_on_the_portal(browser: Browser, add
         page = context.new_page()
         page.goto(address)
 
-        assert page.locator("[data-filter-list] tbody th:visible").count() == 7
+        assert page.locator("[data-filter-list] tbody th:visible").count() == 5

@@ -2,4 +2,5 @@
 rows: "6"
 totals:
   金额: "1050.00"
-root: b08e9f72c5f73f5edddbd69ed3fbcd357862654555e2b765bde37a42eb9ae8c8
+rates: {"月": ["50.00"]}
+root: 66ea4b76837ebbeda83522b9dab487c889a7fdc4b18f5b4205249a45f26c1310

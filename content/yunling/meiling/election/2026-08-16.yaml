@@ -1,25 +1,16 @@
-名称: 梅岭村第十二届村民委员会换届选举
-类型: 换届
-选举方式: 全体选民
-提名方式: 村民提名
-应选总数: "3"
-选举委员会产生日: "2026-07-11"
-选民名单公布日: "2026-07-23"
-候选人公布日: "2026-08-08"
-选举日: "2026-08-16"
-结果公布日: "2026-08-16"
-移交日: "2026-08-21"
-任期起: "2026-08-16"
-任期止: "2031-08-15"
-主持: 梅岭村村民选举委员会
-投票:
-  - {轮次: 首次投票, 投票日: "2026-08-16", 登记选民: "1058", 参加投票: "871", 发出选票: "871", 收回选票: "869", 有效票: "862", 废票: "7"}
-职数:
-  - {轮次: 首次投票, 职务: 主任, 应选: "1"}
-  - {轮次: 首次投票, 职务: 委员, 应选: "2"}
-候选人:
-  - {轮次: 首次投票, 职务: 主任, 姓名: 己氏梅岗, 性别: 男, 得票: "529", 结果: 当选}
-  - {轮次: 首次投票, 职务: 主任, 姓名: 庚氏远峰, 性别: 男, 得票: "326", 结果: 未当选}
-  - {轮次: 首次投票, 职务: 委员, 姓名: 辛氏雪芹, 性别: 女, 得票: "604", 结果: 当选}
-  - {轮次: 首次投票, 职务: 委员, 姓名: 壬氏青坡, 性别: 男, 得票: "548", 结果: 当选}
-  - {轮次: 首次投票, 职务: 委员, 姓名: 癸氏晓霞, 性别: 女, 得票: "417", 结果: 未当选}
+title: Village committee election
+type: general
+date: 2026-08-16
+seats: 3
+registered_voters: 1058
+turnout: 871
+issued: 871
+returned: 869
+valid: 862
+invalid: 7
+candidates:
+  - {name: Gao Jia, post: Chair, sex: male, votes: 529, result: elected}
+  - {name: Luo Yi, post: Chair, sex: male, votes: 326, result: not elected}
+  - {name: Song Bing, post: Member, sex: female, votes: 604, result: elected}
+  - {name: Xie Ding, post: Member, sex: male, votes: 548, result: elected}
+  - {name: Peng Wu, post: Member, sex: female, votes: 417, result: not elected}

@@ -2,4 +2,5 @@
 rows: "7"
 totals:
   金额: "400.00"
-root: a3339f30b2e92d706ed68e93f0fe45460ad3a9aa526931ab1dec911186a3cd5e
+rates: {"月": ["50.00"]}
+root: 4a1c2508098bbe11b04c4947153407f164aa7520b20396c04354dfa143f4a5cf

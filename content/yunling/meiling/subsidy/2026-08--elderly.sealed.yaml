@@ -2,4 +2,5 @@
 rows: "7"
 totals:
   金额: "400.00"
-root: d716d8ffbc3fd5cfd0a35844f655305150a1ce6ad61973e8821080f8d15ec92e
+rates: {"月": ["50.00"]}
+root: 06c86b7e01662192da5dc3b4d1a75d251a618e0a8c526de95ecf182562c22e37

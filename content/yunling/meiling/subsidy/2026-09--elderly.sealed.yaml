@@ -2,4 +2,5 @@
 rows: "8"
 totals:
   金额: "450.00"
-root: caf54f445a3f12d15b1da11f4e6439aba9f2c6a856ed2fa56877469e66ae6b93
+rates: {"月": ["50.00"]}
+root: f7559b5d569e859b50fbc50faeb9e27ef9fe56f14b29312e10e014f2e8046f1e

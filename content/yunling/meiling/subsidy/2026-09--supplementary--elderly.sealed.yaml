@@ -4,4 +4,4 @@ totals:
   金额: "50.00"
 standard:
   月: "50.00"
-root: 98441317e8aed25e3dfd3f39e754c3bc3f0a85ff0870009f0d24a1a6822df137
+root: 06954f7e4fa1c65956221ca40e8c73ffed53e8ab506ea273619b146dba3cd53e

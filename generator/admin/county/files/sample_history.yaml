@@ -27,12 +27,20 @@ corrections:
       - {now: ",612903.18,", was: ",613173.18,"}
   - file: content/yunling/meiling/finance/2026-07.csv
     day: "2026-09-02"
-    message: "更正梅岭村七月的账\n\n更正原因: 村民问起后核对，有 2500 公斤脆李的货款没有入账\n审核: 村务监督委员会"
+    message: "Correct Meiling's July ledger\n\nCorrection-Reason: A villager noticed that the payment for 2500 kg of plums had not been entered"
     changes:
-      - {now: "经营收入,44800.00,,411676.40,", was: "经营收入,24800.00,,391676.40,"}
-      - {now: ",407056.40,", was: ",387056.40,"}
-      - {now: ",402556.40,", was: ",382556.40,"}
+      - {now: "Operating income,44800.00", was: "Operating income,24800.00"}
       - {now: ",398656.40,", was: ",378656.40,"}
+  - file: content/yunling/meiling/village_rules/2026.yaml
+    day: "2026-10-17"
+    message: "Correct article 2 of Meiling's rules\n\nCorrection-Reason: The hour was miscopied from the adopted text"
+    changes:
+      - {now: "after 10 pm", was: "after 11 pm"}
+  - file: content/yunling/fengxiang/subsidy_totals/2026Q3.yaml
+    day: "2026-10-18"
+    message: "Correct Fengxiang's subsidy totals\n\nCorrection-Reason: A digit was mistyped; checked against the bank's payment order"
+    changes:
+      - {now: "amount: 25830", was: "amount: 25330"}
   - file: content/riverside/willow/finance/2026-09.csv
     day: "2026-10-19"
     message: "Correct Willow's September ledger\n\nCorrection-Reason: Two digits were swapped; checked against the invoice"

@@ -1,0 +1,3 @@
+- {subsidy: Grain for Green grant, households: 64, area: 212, amount: 21200}
+- {subsidy: Public forest compensation, households: 118, area: 1640, amount: 25830}
+- {subsidy: Old-age allowance, households: 6, amount: 1050}
