@@ -34,6 +34,7 @@ from generator.check.reports.county_check import (
 from generator.check.reports.county_wording import CountyWording
 from generator.check.reports.finding_store import FindingDicts
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import item_of_folder
 from generator.core.language import _, for_user, translate_term, use_language
 from generator.core.language.languages import ENGLISH
 from generator.core.system.shown_names import mask_digits
@@ -307,7 +308,7 @@ class CountyRecords:
     def _warn_of_unread(self, findings: Iterable[Finding], name: str) -> None:
         """Warn of each file that was not read, unless it is in the folder of another item than ``name``."""
         for finding in findings:
-            folder = Path(finding.place.file).parent.name
+            folder = item_of_folder(Path(finding.place.file).parent.name)
             if name in ("", folder) or folder not in self._config.catalogue.versions:
                 message = _("{file} was not read: {problem}")
                 _warn(

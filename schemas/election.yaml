@@ -369,6 +369,8 @@ short:
 
 # How the record is published.
 disclosure:
+  # Other names for a village's folder of these records, besides the item's name and title.
+  folders: [elections, 选举]
   category: election
   # Who was elected, with how many votes, and did they win a majority?
   question: 谁当选了，得了多少票，过半没有？

@@ -186,6 +186,8 @@ primaryKey: [序号]
 
 # How the ledger is published.
 disclosure:
+  # Other names for a village's folder of these records, besides the item's name and title.
+  folders: [finances, income_and_expenses, 财务, 收支]
   # Where does the village's money come from, where does it go, and how much is left?
   question: 村里的钱从哪里来，花到哪里去，还剩多少？
   category: finance                   # The section of the menu (logged)

@@ -90,6 +90,8 @@ primaryKey: [编号]
 
 # How the record is published.
 disclosure:
+  # Other names for a village's folder of these records, besides the item's name and title.
+  folders: [subsidies, subsidies_paid, 补贴]
   category: welfare
   # Who got subsidies, at what rate, and how much was paid in all?
   question: 谁领了补贴，按什么标准，一共发了多少？

@@ -166,6 +166,8 @@ short:
 
 # How the record is published.
 disclosure:
+  # Other names for a village's folder of these records, besides the item's name and title.
+  folders: [rules, rule, village_rule, 村规, 民约, 居民公约]
   category: rules
   # Which version of the rules is in force, and how was it adopted?
   question: 村里现在守的是哪一版规矩，怎么定下来的？

@@ -35,12 +35,12 @@ from generator.importer.write.follow_corrections import follow_corrections
 from generator.importer.write.row_references import referred_keys
 from generator.privacy.detectors.detect_personal_data import detect
 from generator.read.folders.find_files import County
-from generator.read.folders.standing_files import stored_file
 from generator.read.formats.cells.amounts import is_plain_decimal, written
 from generator.read.formats.cells.header_names import is_serial, serial_text
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.row_data.row_records import Record
 from generator.read.package_reader import PackageReader
+from generator.read.stems.standing_files import stored_file
 
 _LAST_DIGITS = re.compile(r"[0-9]{1,9}$")
 _NAMED_COLUMNS = 8

@@ -99,6 +99,7 @@ def start_import(config: CountyConfig, options: ImportOptions, as_of: date, coun
         words=lambda village: stored_package(village).words,
         referred=lambda village, item, stem: referred_keys(stored_package(village), item, stem),
         stored=stored.by_slug,
+        stored_slugs=stored.slugs,
         headed=mappings.headed,
         accepted=options.accepted,
         stored_proposals=options.stored_proposals,
@@ -139,6 +140,10 @@ class _StoredRecords:
             for resource in self.package_of(village).of_item(item.name)
             if resource.period == period
         }
+
+    def slugs(self, village: Village, item: DisclosureItem) -> list[str]:
+        """Return the slugs of an item's records, newest first."""
+        return [resource.slug for resource in reversed(self.package_of(village).of_item(item.name))]
 
     def rows_by_date(self, village: Village, item: str) -> Mapping[str, Sequence[Cells]]:
         """Return all stored rows of an item, grouped by date."""

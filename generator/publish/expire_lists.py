@@ -13,6 +13,7 @@ from pathlib import Path
 from generator.check.merged_lists import merged_version, with_merged_lists
 from generator.check.new_commitment import is_outdated, new_commitment
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import item_file
 from generator.core.system.atomic_write import write_atomic
 from generator.core.values.resource import Package, RegisterKind, Resource, only_held_back, postings_of
 from generator.core.values.village import Village
@@ -84,7 +85,7 @@ def write_commitment(
         # The salt is written first: a commitment without its salt proves nothing.
         write_atomic(_private_file(config, village, resource, SALT_SUFFIX), f"{salt}\n".encode("ascii"))
     folder = config.settings.content / village.folder / resource.item.name
-    path = folder / f"{resource.stem}{COMMITMENT_SUFFIX}"
+    path = item_file(folder / f"{resource.stem}{COMMITMENT_SUFFIX}")
     write_atomic(path, commitment_text(commitment, config.settings.language, resource.item.schema).encode())
     return CommittedList(village.name + " " + resource.title, config.display_path(path), commitment.rows)
 
@@ -182,5 +183,5 @@ def _last_display_day(package: Package, resource: Resource) -> date | None:
 def _private_file(config: CountyConfig, village: Village, resource: Resource, suffix: str) -> Path:
     root = config.settings.private_content
     assert root is not None  # a private list was read from it
-    name = f"{resource.stem}{suffix}" if suffix == SALT_SUFFIX else Path(resource.path).name
-    return root / village.folder / resource.item.name / name
+    path = root / village.folder / Path(*Path(resource.path).parts[-2:])
+    return path.with_name(f"{resource.stem}{suffix}") if suffix == SALT_SUFFIX else path

@@ -12,10 +12,11 @@ from generator.core.values.resource import Resource
 from generator.read.editing.edit_table import has_only_entries, language_of_table
 from generator.read.editing.new_table import new_table
 from generator.read.editing.next_version import EditError
-from generator.read.folders.find_files import list_files, walk_county
+from generator.read.folders.find_files import walk_county
 from generator.read.folders.source_file import SourceFile
 from generator.read.folders.stored_files import format_of
 from generator.read.package_reader import PackageReader
+from generator.read.stems.village_files import list_files
 from generator.read.tables.csv_file import canonical_csv, read_csv
 from generator.read.tables.table_reader import TableReader
 

@@ -13,6 +13,7 @@ from hashlib import sha256
 from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import in_own_folder
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.file_versions import FileRevision, file_changes
 from generator.core.git.run_git import git_output
@@ -51,9 +52,11 @@ class ListVersions:
 
     def before_sealing(self, resource: Resource) -> Resource | None:
         """Return the last version that was committed while the list had no salt."""
+        village = self.folder_of(resource).parent
+        salt = f"{resource.item.name}/{resource.stem}{SALT_SUFFIX}"
         for commit, content in self._contents(resource):
-            salt = f"{commit}:./{resource.stem}{SALT_SUFFIX}"
-            if not git_output(self.folder_of(resource), "rev-parse", "--verify", "--quiet", salt):
+            listed = git_output(village, "ls-tree", "-r", "-z", "--name-only", commit) or ""
+            if salt not in map(in_own_folder, listed.split("\0")):
                 unsalted = replace(resource, private_list=resource.private_list._replace(salt=""))
                 return self._reader.read_version(unsalted, content)
         return None
@@ -79,7 +82,8 @@ class ListVersions:
         if resource.private_list.is_forgotten or not self._has_own_repository:
             return []
         if resource.path not in self._changes:
-            self._changes[resource.path] = file_changes(self.folder_of(resource), resource.stem, record_key)
+            key = f"{resource.item.name}/{resource.stem}"
+            self._changes[resource.path] = file_changes(self.folder_of(resource).parent, key, record_key)
         return self._changes[resource.path]
 
     def _contents(self, resource: Resource) -> Iterator[tuple[str, bytes]]:
@@ -95,7 +99,7 @@ class ListVersions:
         """Return the folder of a list's file."""
         private = self._config.settings.private_content
         assert private is not None  # the list was read from this folder
-        return private / resource.village.folder / resource.item.name
+        return private / resource.village.folder / Path(resource.path).parent.name
 
     @cached_property
     def _has_own_repository(self) -> bool:

@@ -18,16 +18,16 @@ from generator.core.values.finding import Finding, Place
 from generator.core.values.item import FORMATS, TABLE_FORMATS, DisclosureItem
 from generator.core.values.period import PLACEHOLDERS, Period, read_stem, stem_of
 from generator.core.values.village import Village
-from generator.read.documents.document_yaml import fields_of
 from generator.read.documents.elections.tally_notes import has_colon
 from generator.read.folders.find_files import placed
 from generator.read.folders.source_file import SourceFile
-from generator.read.folders.standing_files import stored_records
-from generator.read.folders.stored_files import format_of
+from generator.read.folders.stored_files import book_in_name, format_of, record_stem
 from generator.read.formats.cells.name_dates import period_in_name
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.title_dates import find_dates, period_of
 from generator.read.formats.yaml_table import as_csv
+from generator.read.stems.headings import heading_of
+from generator.read.stems.standing_files import stored_records
 from generator.read.tables.csv_file import decode_csv
 
 _IMPORTED = ("xlsx", "xlsm", "xls", "et", "ods", "fods", "csv", "tsv", "txt", "docx", "doc", "wps")
@@ -133,6 +133,10 @@ def _rename_advice(file: SourceFile, item: DisclosureItem, config: CountyConfig)
     taken = stored_records(path.parent, item.formats)
     stems = (stem_of(period, str(number) if number > 1 else "") for number in count(1))
     free = next(stem for stem in stems if stem not in taken)
+    # A ledger keeps a name that says whose book it is, such as cash.csv.
+    of_book = _from_root(file, config).with_name(f"{period.text}-{file.name}")
+    if book_in_name(str(of_book)) and record_stem(of_book.name) == period.text:
+        free = of_book.stem
     command = _move_command(file, _from_root(file, config).with_stem(free), config)
     return _("Rename it to match the dates in it: {command}").format(command=command)
 
@@ -151,9 +155,9 @@ def _stated_period(file: SourceFile, item: DisclosureItem) -> Period | None:
     if not isinstance(content, bytes) or file.is_private:
         return None
     if item.is_document and item.period_kind is None:
-        day = fields_of(item, content, file.name).get(item.schema.name_of("date") or "", "")
-        period = period_in_name(day)
-        return Period.holding(period.start, "year") if period and item.cadence == "standing" else period
+        return heading_of(item, content, file.name).period
+    if item.is_ledger and (period := heading_of(item, content, file.name).period):
+        return period
     text = decode_csv(content, "")
     return _period_of_dates(as_csv(text), file, item) if isinstance(text, str) else None
 

@@ -39,14 +39,20 @@ from generator.read.books.stated_books import earlier_title_reader, with_stated_
 from generator.read.books.unnamed_books import with_books
 from generator.read.documents.document_file import read_document, read_published_document
 from generator.read.documents.document_keys import has_checked_titles
-from generator.read.folders.find_files import VillageFiles, list_files, placed
+from generator.read.folders.find_files import VillageFiles, placed
 from generator.read.folders.overlapping_ledgers import without_overlaps
 from generator.read.folders.oversized_files import read_or_published
 from generator.read.folders.period_files import told_apart
 from generator.read.folders.published_content import published_content
 from generator.read.folders.shown_files import ShownFiles
 from generator.read.folders.source_file import SourceFile
-from generator.read.folders.stored_files import PARTIES_SUFFIX, format_of, precedence, record_key
+from generator.read.folders.stored_files import (
+    PARTIES_SUFFIX,
+    format_of,
+    is_named_freely,
+    item_of_path,
+    precedence,
+)
 from generator.read.formats.decode_text import GB18030, decode
 from generator.read.formats.yaml_table import yaml_table
 from generator.read.registers.commitment_file import read_commitment, read_salt, with_schema_names
@@ -54,6 +60,7 @@ from generator.read.registers.held_displays import with_holds
 from generator.read.registers.link_file import link_findings
 from generator.read.registers.marks_file import mark_findings
 from generator.read.registers.publications_file import PERIOD_FORMS, read_register
+from generator.read.stems.village_files import list_files
 from generator.read.stored.exact_keys import (
     as_first_published,
     may_have_read_otherwise,
@@ -423,27 +430,27 @@ class PackageReader:
         self, village: Village, files: Iterable[SourceFile], findings: list[Finding]
     ) -> Iterator[SourceFile]:
         """Yield one file for each record, and add a finding for each misnamed or duplicate file."""
-        records: dict[str, list[SourceFile]] = {}
+        records: dict[tuple[str, str], list[SourceFile]] = {}
         for file in files:
             suffix = format_of(file.name)
             versions = self._config.catalogue.versions[file.item]
             if file.stem and any(suffix in item.formats for item in versions):
-                records.setdefault(record_key(file.book_name or file.display_path), []).append(file)
+                records.setdefault((item_of_path(file.display_path), file.stem), []).append(file)
             else:
                 from generator.read.misnamed_files import misnamed_finding
 
                 findings.append(misnamed_finding(file, village, self._config))
         for twins in records.values():
             if len(twins) > 1:
-                from generator.read.folders.standing_files import standing_file
                 from generator.read.misnamed_files import duplicate_finding
+                from generator.read.stems.standing_files import standing_file
 
                 # Use the paths in the county's root: the commit hook reads temporary copies, from which the
                 # publication log cannot be found.
                 paths = [self._config.root / file.display_path for file in twins]
                 usual_format = suffix_of(self._config.catalogue.versions[twins[0].item][-1])
                 standing = standing_file(paths, usual_format)
-                twins.sort(key=lambda file: file.name != standing.name)
+                twins.sort(key=lambda file: self._config.root / file.display_path != standing)
                 findings += (duplicate_finding(file, twins[0], self._config) for file in twins[1:])
             yield twins[0]
 
@@ -471,6 +478,7 @@ class PackageReader:
             path=file.display_path,
             sha256="",
             table=Table.empty(item.schema),
+            is_named_freely=is_named_freely(file.display_path),
         )
 
     def _read_resource(self, village: Village, file: SourceFile) -> Resource | Finding:

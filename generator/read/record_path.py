@@ -5,10 +5,11 @@ from __future__ import annotations
 import os
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 
 from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import in_own_folder, item_of_folder
 from generator.core.config.permissions import BANK_MARKS
 from generator.core.language import _, translate_term, with_period, with_term
 from generator.core.values.batch_name import BatchName
@@ -20,8 +21,15 @@ from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.resource import MAPPING_FILE, WORDS
 from generator.read.folders.find_files import COUNTY
 from generator.read.folders.guest_tables import is_guest
-from generator.read.folders.standing_files import logged_file, logged_path
-from generator.read.folders.stored_files import COMMITMENT_SUFFIX, format_of, record_stem
+from generator.read.folders.stored_files import (
+    COMMITMENT_SUFFIX,
+    canonical_path,
+    format_of,
+    is_named_freely,
+    item_of_path,
+    record_stem,
+)
+from generator.read.stems.standing_files import logged_file, logged_path
 
 _NO_SCHEMA = TableSchema(())
 _REGISTER = "publications.csv"
@@ -75,6 +83,13 @@ class RecordPath:
     def slug(self) -> str:
         """Return the suffix that distinguishes records of one period, mostly ""; the item must be known."""
         return read_stem(self.stem)[1]
+
+    @property
+    def logged_path(self) -> str:
+        """Return the path under which the record is published, without the words of its file's name."""
+        if self.item is None or not is_named_freely(self.path):
+            return canonical_path(self.path)
+        return canonical_path(PurePosixPath(self.path).with_stem(self.stem).as_posix())
 
     @property
     def title(self) -> str:
@@ -140,7 +155,7 @@ def parse_record_path(path: str, config: CountyConfig) -> RecordPath:
         return RecordPath(path, _village_in(folders), "", file_stem, None, config.catalogue.register.schema)
     if name in ("village.yaml", BANK_MARKS, WORDS, MAPPING_FILE):
         return RecordPath(path, _village_in(folders), "", file_stem, None, _NO_SCHEMA)
-    item_folder = folders.pop() if folders else ""
+    item_folder = item_of_folder(folders.pop()) if folders else ""
     item = None
     if item_folder in config.catalogue.versions:
         try:
@@ -191,7 +206,7 @@ def in_other_folder(path: str, config: CountyConfig) -> str:
 
     Such a table may be in its own item's folder, or in the folder of the item that ``also_holds`` it.
     """
-    *above, folder, name = f"/{path}".split("/")
+    *above, folder, name = f"/{in_own_folder(path)}".split("/")
     versions = config.catalogue.versions
     guest = config.catalogue.guest_of(folder) if folder in versions else None
     hosts = (
@@ -204,14 +219,14 @@ def in_other_folder(path: str, config: CountyConfig) -> str:
 def stored_subject(path: str, config: CountyConfig) -> RecordPath:
     """Parse the path of a file in the work tree, opening the file only if two items share its folder."""
     subject = parse_record_path(path, config)
-    file = logged_file(config.root, path) if subject.guest else None
+    file = logged_file(config.root, in_own_folder(path)) if subject.guest else None
     return subject.holding(file.read_bytes()) if file else subject
 
 
 def shown_subject(path: str, config: CountyConfig) -> RecordPath:
     """Parse the path of a once published record, using the newest schema if none covers its period now."""
     subject = parse_record_path(path, config)
-    versions = config.catalogue.versions.get(path.split("/")[-2])
+    versions = config.catalogue.versions.get(item_of_path(path))
     if subject.item is not None or not versions:
         return subject
     return replace(subject, name=versions[-1].name, item=versions[-1], schema=versions[-1].schema)

@@ -182,8 +182,24 @@ def test_a_list_of_an_earlier_release_is_corrected_at_its_own_address(county: Ne
     assert totals(county, "*/*") == {stem: 760, "2026Q3--elderly": 50}
 
 
-@pytest.mark.parametrize("name", ["HIV care", "特困家庭补助"])
-def test_only_a_harmless_latin_name_gets_a_plain_address(county: NewCounty, name: str):
+def test_a_new_latin_scheme_gets_a_plain_address_and_the_year_of_its_rows(county: NewCounty):
+    take(county, "柳树村补贴发放表;姓名,补贴项目,年度,金额;向某乙,HIV care,2026,760")
+
+    assert list(totals(county)) == ["2026--hiv-care"]
+
+
+def test_a_later_batch_takes_the_slug_of_its_stored_scheme(county: NewCounty):
+    slug = slug_of("Roof repair", {})
+    stored = "编号,组,户主,数量,单位,标准,金额,备注\n001,,田某甲,,,,700.00,\n"
+    county.write(f"../county-private/content/qingxi/liushu/subsidy/2026Q2--{slug}.csv", stored)
+
+    take(county, "柳树村补贴发放表;姓名,补贴项目,金额;向某乙,Roof repair,760", *QUARTER)
+
+    assert totals(county) == {f"2026Q2--{slug}": 700, f"2026Q3--{slug}": 760}
+
+
+@pytest.mark.parametrize("name", ["Grain subsidy 2", "油菜补贴"])
+def test_a_name_that_no_plain_slug_can_spell_is_encoded(county: NewCounty, name: str):
     take(county, f"柳树村补贴发放表;姓名,补贴项目,金额;向某乙,{name},760", *QUARTER)
 
     assert list(totals(county)) == [f"2026Q3--{slug_of(name, {})}"]

@@ -9,21 +9,18 @@ import pytest
 from tests.support.counties import verdict_on
 from tests.support.pages.drawing import SmallCounty
 
-TALLY = "name,post,votes,result\nAnn,Chair,421,elected\n"
-
 
 @pytest.mark.parametrize(
     ("path", "text", "suggested"),
     [
-        ("election/tally.csv", f"Exported: 2026-09-28\nDate: 2026-09-20\n{TALLY}", "2026-09-20.csv"),
         ("village_rules/规约.md", "第一条 2030年1月1日前拆完围墙。\n\n第二条 扫路。\n", "YYYY-MM-DD.md"),
-        ("village_rules/rules.yaml", "adopted: 2025-03-01\narticles: [Be kind.]", "2025.yaml"),
         ("finance/book.csv", "description,income,expense\nRent,10,\n", "YYYY-MM.csv"),
         (
-            "finance/book.csv",
+            "finance/cash.csv",
             "Exported: 2026-11-03\ndate,description,income\n2026-10-02,Rent,10\n",
-            "2026-10.csv",
+            "2026-10-cash.csv",
         ),
+        ("finance/book.csv", "date,description,income\n2026-10-02,Rent,1\n2026-11-02,Rent,1\n", "2026Q4.csv"),
     ],
 )
 def test_the_advice_invents_no_period(tmp_path: Path, path: str, text: str, suggested: str):

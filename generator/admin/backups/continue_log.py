@@ -33,7 +33,7 @@ from generator.core.values.log_signatures import NAME as SIGNATURES
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import LogEntry, LogKind, is_append_only, read_log
 from generator.publish.log.log_file import SKIP_CI, LogFile
-from generator.read.folders.stored_files import record_stem
+from generator.read.folders.stored_files import is_named_freely, record_stem
 
 _SETTINGS = "site_config/county.yaml"
 
@@ -111,7 +111,7 @@ def lost_records(repository: Path, lines: Sequence[LogEntry]) -> list[str]:
     with BlobReader(repository, most=None) as reader:
         if wanted:
             for change in list_changes(repository, ["HEAD"]):
-                if record_stem(change.path) in stems:
+                if record_stem(change.path) in stems or is_named_freely(change.path):
                     wanted.pop(hashlib.sha256(reader.read(change.blob) or b"").hexdigest(), None)
     return sorted(set(wanted.values()))
 

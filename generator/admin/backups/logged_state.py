@@ -17,7 +17,7 @@ from generator.core.language import N_, _, join_clauses, translate_message
 from generator.core.values.publication_log import CHINA, SET_UP, SET_UP_PATHS, LogEntry, LogKind
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.shown_records import VILLAGE, ShownState, read_aspects, shown_after
-from generator.read.folders.stored_files import COMMITMENT_SUFFIX, possible_paths
+from generator.read.folders.stored_files import COMMITMENT_SUFFIX, possible_paths, search_keys
 
 # The aspects that all villages share: what they are made from, and their title in messages.
 _ASPECTS = {
@@ -46,7 +46,7 @@ def outdated_parts(repository: Path, entries: Sequence[LogEntry], last_line: int
             last |= dict.fromkeys(entry.changes, entry)
     with BlobReader(repository, most=None) as reader:
         for path, entry in sorted(last.items()):
-            names = committed_names(repository, path, possible_paths)
+            names = committed_names(repository, path, search_keys if entry.changes[path] else possible_paths)
             if not any(_holds(reader, commit, names, entry.changes[path]) for commit in commits):
                 yield _with_log_line(path, entry, path)
     for name, entry in _changed_aspects(entries[:last_line], entries):

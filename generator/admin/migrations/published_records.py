@@ -21,6 +21,7 @@ from generator.compare.corrections.aspect_changes import totals_in
 from generator.compare.versions.logged_lines import is_held_back, logged_lines
 from generator.compare.versions.public_versions import public_versions, record_name, record_of
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import item_file
 from generator.core.system.parallel_map import parallel_map
 from generator.core.values.finding import Finding
 from generator.core.values.per_village import forget_village
@@ -28,10 +29,11 @@ from generator.core.values.resource import Resource, only_held_back
 from generator.core.values.shown_records import READER, VILLAGE, read_aspects
 from generator.core.values.village import Village
 from generator.privacy.scan.privacy_gate import finding_of
-from generator.read.folders.find_files import VillageFiles, list_files
+from generator.read.folders.find_files import VillageFiles
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.article_numbers import UNNUMBERED
 from generator.read.registers.commitment_file import commitment_text
+from generator.read.stems.village_files import list_files
 from generator.read.tables.row_doubts import NOTE
 from generator.render.data.ledger_summary import is_money_table, summarise
 from generator.render.village.shown_aspects import money_aspect
@@ -130,7 +132,7 @@ def _renewed_commitments(config: CountyConfig, resources: Sequence[Resource]) ->
         if not old or not salt or resource.is_held_back:
             continue
         if is_outdated(old, resource) and old.binds(resource.table, salt):
-            path = config.settings.content / resource.village.folder / record_name(resource)
+            path = item_file(config.settings.content / resource.village.folder / record_name(resource))
             commitment = new_commitment(resource, salt)
             new = commitment_text(commitment, config.settings.language, resource.item.schema).encode()
             yield UpgradeStep(config.display_path(path), FileAction.CHANGED, old.written, new)

@@ -17,7 +17,7 @@ from generator.publish.builder.build_paths import BuildPaths
 from generator.publish.builder.flag_cache import FlagCache
 from generator.publish.builder.flag_inputs import hash_files
 from generator.publish.builder.write_output import require_own_output
-from generator.read.folders.find_files import list_files
+from generator.read.stems.village_files import list_files
 
 
 def built_flags(

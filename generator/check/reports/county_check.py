@@ -36,10 +36,11 @@ from generator.core.values.village import Township, Village
 from generator.privacy.leaks import Leak
 from generator.privacy.scan.privacy_gate import PrivacyGate, finding_of
 from generator.privacy.scan.private_folders import require_private_root, require_receipt_store
-from generator.read.folders.find_files import County, list_files, walk_county
+from generator.read.folders.find_files import County, walk_county
 from generator.read.folders.own_addresses import require_free_addresses
 from generator.read.formats.cells.text_file import ROW_LIMIT
 from generator.read.package_reader import PackageReader
+from generator.read.stems.village_files import list_files
 from generator.read.village_receipts import read_with_receipts
 
 _Findings = TypeVar("_Findings", FindingStore, FindingDicts)

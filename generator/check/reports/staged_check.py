@@ -18,8 +18,9 @@ from generator.core.values.finding import Finding
 from generator.core.values.village import Village
 from generator.privacy.allowlist import load_allowances
 from generator.privacy.scan.scan_git import scan_staged
-from generator.read.folders.find_files import County, list_files
+from generator.read.folders.find_files import County
 from generator.read.package_reader import PackageReader
+from generator.read.stems.village_files import list_files
 from generator.read.village_receipts import read_with_receipts
 
 
@@ -75,9 +76,8 @@ def _checked_at(top: Path, commit: str, village: Village, config: CountyConfig, 
             Path(copy, name).parent.mkdir(parents=True, exist_ok=True)
             Path(copy, name).write_bytes(reader.read(blob) or b"")
         settings = replace(config.settings, content=copy / content)
-        listing = list_files(
-            village, replace(config, root=copy / config.root.relative_to(top), settings=settings)
-        )
+        of_copy = replace(config, root=copy / config.root.relative_to(top), settings=settings)
+        listing = list_files(village, of_copy, copied_from=config.root)
         package, _stored = read_with_receipts(PackageReader(config), village, config, listing)
     return check_as_shown(package, config, day)
 

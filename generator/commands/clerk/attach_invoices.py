@@ -27,10 +27,11 @@ from generator.importer.receipts.propose_rows import (
 )
 from generator.importer.receipts.read_invoices import UploadedFile, with_invoices
 from generator.importer.staging.import_target import is_outside
-from generator.read.folders.find_files import County, list_files
+from generator.read.folders.find_files import County
 from generator.read.package_reader import PackageReader
 from generator.read.registers.invoice_file import Invoices, village_invoices, with_invoices_noted
 from generator.read.registers.receipt_store import store_of
+from generator.read.stems.village_files import list_files
 
 
 def write_attached(config: CountyConfig, target: ReceiptTarget, outcome: AttachResult) -> None:

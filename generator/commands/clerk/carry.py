@@ -24,8 +24,9 @@ from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
 from generator.importer.write.catch_up import catch_up
 from generator.publish.builder.config_cache import current_config
-from generator.read.folders.find_files import list_files, walk_county
+from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
+from generator.read.stems.village_files import list_files
 
 
 @click.command()

@@ -50,7 +50,7 @@ from generator.importer.reports.import_report import (
 from generator.importer.reports.title_names import names_in_titles
 from generator.importer.staging.register_entry import proposed_line
 from generator.importer.write.whole_sheets import WAITING
-from generator.read.folders.standing_files import stored_file
+from generator.read.stems.standing_files import stored_file
 
 _MAX_NAMES_LISTED = 20
 _SECTIONS = {

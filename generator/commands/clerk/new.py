@@ -27,15 +27,16 @@ from generator.core.system.server_user import require_owner
 from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.core.values.period import Period
 from generator.publish.builder.config_cache import current_config
-from generator.read.folders.find_files import list_files, walk_county
+from generator.read.folders.find_files import walk_county
 from generator.read.folders.source_file import SourceFile
-from generator.read.folders.standing_files import stored_file
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.header_names import Vocabulary, digits_asked
 from generator.read.formats.cells.text_file import TextProblem
 from generator.read.formats.csv_text import format_csv
 from generator.read.grids.accounts.account_columns import heading_of_accounts
 from generator.read.grids.heading.split_tables import row_texts
+from generator.read.stems.standing_files import stored_file
+from generator.read.stems.village_files import list_files
 from generator.read.tables.committed_grid import committed_tables
 from generator.read.tables.csv_file import table_text
 from generator.render.parts.page_language import page_names

@@ -7,7 +7,7 @@ ready to be compared (see ``village_state``).
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from functools import partial
 
@@ -19,10 +19,17 @@ from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.resource import MAPPING_FILE, WORDS, WordLine
 from generator.core.values.village import Village
 from generator.read.folders.shown_files import ShownFiles
-from generator.read.folders.stored_files import book_key, record_stem, renamed_books
+from generator.read.folders.stored_files import (
+    book_key,
+    is_named_freely,
+    item_of_path,
+    record_stem,
+    renamed_books,
+)
 from generator.read.mapping_versions import with_mapping_file, with_schemas
 from generator.read.record_path import RecordPath, has_other_schema, parse_record_path
 from generator.read.registers.village_words import resolved_words
+from generator.read.stems.standing_files import logged_path
 
 
 class SnapshotStates:
@@ -43,16 +50,22 @@ class SnapshotStates:
         self._after = after
         self._config = config
         shown = ShownFiles(config.root / LOG)
-        was = _record_files(before, shown)
+        was = _record_files(before, shown, self._key)
         old_paths = set(was.values())
-        now = _record_files(after, shown, old_paths)
+        now = _record_files(after, shown, self._key, old_paths)
         moved = _former_paths(was, now, moves_within_villages(before, after, renamed or {}, config))
         left = old_paths.difference(moved.values())
         # By key, the path in the earlier snapshot.
         self.former = {path: moved.get(path, path) for path in sorted({*after.content_ids, *left})}
-        self.duplicates = {
-            path: now[book_key(path)] for path in after.content_ids if now[book_key(path)] != path
-        }
+        standing = {path: now[self._key(path)] for path in after.content_ids}
+        self.duplicates = {path: other for path, other in standing.items() if other != path}
+
+    def _key(self, path: str) -> str:
+        return book_key(self._dated(path))
+
+    def _dated(self, path: str) -> str:
+        """Return ``path``, or the canonical path of a document whose name does not give its stem."""
+        return logged_path(self._config.root, path) if is_named_freely(path) else path
 
     def of_villages(
         self, villages: Iterable[Village], day: date = date.max
@@ -101,7 +114,7 @@ class SnapshotStates:
         names = {path.rpartition("/")[2] for path in differing}
         if not names.isdisjoint((WORDS, MAPPING_FILE)):
             # Any table may now be read differently.
-            differing = differing | {path for path in paths if record_stem(path)}
+            differing = differing | {path for path in paths if record_stem(self._dated(path))}
         listed = [path for path in paths if path in differing and path not in self.duplicates]
         unchanged = [path for path in paths if path not in differing]
         subjects = {path: self._subject(path) for path in listed}
@@ -129,10 +142,12 @@ class SnapshotStates:
         mappings = _content(snapshot, f"{path.rsplit('/', 2)[0]}/{MAPPING_FILE}")
         subject = self._with_schemas(snapshot, subject)
         subject = with_mapping_file(subject, mappings, snapshot.commit or "HEAD").saved_as(path)
-        return RecordVersion(subject, partial(snapshot.read, path), path=path, stem=record_stem(path))
+        return RecordVersion(
+            subject, partial(snapshot.read, path), path=path, stem=record_stem(self._dated(path))
+        )
 
     def _others(self, paths: Iterable[str], item: str) -> list[RecordVersion]:
-        item_paths = (path for path in paths if path.split("/")[-2] == item and path not in self.duplicates)
+        item_paths = (path for path in paths if item_of_path(path) == item and path not in self.duplicates)
         versions = (self._version(self._after, path, self._subject(path)) for path in item_paths)
         return [version for version in versions if version is not None and version.subject.item is not None]
 
@@ -166,7 +181,9 @@ def _former_paths(
     return kept | renamed_books(stayed.difference(kept.values()), arrived, kept.values())
 
 
-def _record_files(snapshot: Snapshot, shown: ShownFiles, earlier: Container[str] = ()) -> dict[str, str]:
+def _record_files(
+    snapshot: Snapshot, shown: ShownFiles, key_of: Callable[[str], str], earlier: Container[str] = ()
+) -> dict[str, str]:
     """Return the path of the file to read for each record.
 
     If a record has several files, prefer one in ``earlier``, then a published one, then the shortest path.
@@ -178,6 +195,6 @@ def _record_files(snapshot: Snapshot, shown: ShownFiles, earlier: Container[str]
 
     by_path: dict[str, str] = {}
     for path in snapshot.content_ids:
-        key = book_key(path)
+        key = key_of(path)
         by_path[key] = min(by_path[key], path, key=rank) if key in by_path else path
     return by_path

@@ -15,7 +15,8 @@ from generator.core.git.git_log import list_commits
 from generator.core.git.run_git import git_output, run_git
 from generator.core.system.clutter import is_hidden_or_clutter
 from generator.core.values.publication_log import LogEntry, days_of, state_after
-from generator.read.folders.stored_files import format_of, possible_paths, record_key
+from generator.read.folders.stored_files import format_of, is_named_freely, possible_paths, record_key
+from generator.read.stems.standing_files import logged_path
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,7 +55,7 @@ def state_of_folder(content: Path, display_path: str, title: str) -> Snapshot:
         folders[:] = sorted(name for name in folders if not is_hidden_or_clutter(name))
         for name in sorted(names):
             path = Path(folder, name)
-            if is_compared(name) and not is_hidden_or_clutter(name) and not path.is_symlink():
+            if is_compared(path.as_posix()) and not is_hidden_or_clutter(name) and not path.is_symlink():
                 files[f"{display_path}/{path.relative_to(content).as_posix()}"] = path
 
     def read(path: str) -> bytes | None:
@@ -141,9 +142,11 @@ def as_published(
     for commit in list_commits(content):
         for change in commit.changes:
             if change.blob and change.path.startswith(prefix):
-                path = f"{display_path}/{change.path.removeprefix(prefix)}"
-                for logged in possible_paths(path):
-                    blobs.setdefault(logged, {})[change.blob] = None
+                below = change.path.removeprefix(prefix)
+                for logged in (
+                    (logged_path(content, below),) if is_named_freely(below) else possible_paths(below)
+                ):
+                    blobs.setdefault(f"{display_path}/{logged}", {})[change.blob] = None
     blob_ids: dict[str, str] = {}
     for path, digest in state_after(entries[:until]).items():
         versions = list(blobs.get(path, ()))
@@ -158,7 +161,7 @@ def as_published(
 
 def is_compared(path: str) -> bool:
     """Return whether snapshots include a file of this name."""
-    return format_of(path) in ("csv", "yaml") or record_key(path) != path
+    return format_of(path) in ("csv", "yaml") or record_key(path) != path or is_named_freely(path)
 
 
 def _has_digest(content: bytes | None, digest: str) -> bool:

@@ -38,9 +38,9 @@ from generator.core.values.shown_records import NIL, read_aspects
 from generator.core.values.site_change import ChangeOfSite
 from generator.core.values.village import Village
 from generator.read.folders.find_files import walk_county
-from generator.read.folders.standing_files import logged_path
 from generator.read.package_reader import PackageReader
 from generator.read.record_path import shown_subject
+from generator.read.stems.standing_files import logged_path
 
 
 class ReportPart(IntEnum):

@@ -21,7 +21,7 @@ from generator.core.git.file_versions import committed_version
 from generator.core.values.finding import SetupError
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import PURGES, LogEntry, LogKind, days_of, read_log
-from generator.read.folders.stored_files import possible_paths
+from generator.read.folders.stored_files import search_keys
 from generator.read.record_path import RecordPath
 
 if TYPE_CHECKING:
@@ -97,7 +97,7 @@ def _as_logged(record: PurgeRecord, root: Path, earlier: Sequence[LogEntry]) -> 
         for path, digest in entry.changes.items():
             if not digest or path in record.removed or path not in removed:
                 continue
-            if committed_version(root, path, digest, possible_paths) is None:
+            if committed_version(root, path, digest, search_keys) is None:
                 lost.add(path)
     return replace(record, removed=(*record.removed, *sorted(lost)))
 

@@ -40,6 +40,7 @@ from generator.compare.corrections.reference_register import ReferenceRegister
 from generator.compare.corrections.register_versions import RegisterVersions
 from generator.compare.corrections.shown_amounts import ShownAmounts
 from generator.compare.corrections.withdrawals import Withdrawals
+from generator.compare.versions.document_histories import with_document_stems
 from generator.compare.versions.first_line import NO_HARMLESS_LINE, HarmlessLine, expected_first_line
 from generator.compare.versions.log_cache import has_log, with_vanished_folders
 from generator.compare.versions.logged_lines import (
@@ -61,6 +62,7 @@ from generator.compare.versions.public_versions import (
 from generator.compare.versions.published_bytes import PublishedBytes
 from generator.compare.versions.timeline import NO_TIMELINE, FileVersion, Timeline, VillageHistory
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import item_file
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.queries import (
     NO_VERSIONS,
@@ -72,7 +74,6 @@ from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import read_log
 from generator.core.values.resource import RegisterKind, Resource
 from generator.core.values.shown_records import ShownVillage
-from generator.read.folders.standing_files import spellings_of
 from generator.read.folders.stored_files import (
     COMMITMENT_SUFFIX,
     book_path,
@@ -83,6 +84,7 @@ from generator.read.folders.stored_files import (
     short_book_path,
 )
 from generator.read.record_path import parse_record_path, shown_subject
+from generator.read.stems.standing_files import spellings_of
 
 # The published versions of each record, by record name such as "finance/2026-03.csv".
 _VersionsByRecord = dict[str, tuple[PublicVersion, ...]]
@@ -151,6 +153,7 @@ def read_corrections(
 
     Old versions are read from git only for files that have changed.
     """
+    timeline = with_document_stems(timeline, config.root)
     timeline, logged = with_moved_tables(timeline, checked_village.package, config)
     if not timeline.head and not logged and not is_held_back(timeline.logged):
         return CorrectionHistory()
@@ -302,10 +305,11 @@ def _current_files(
             yield _CurrentFile(resource, resource.unique_path, resource.sha256, resource.committed)
             continue
         below = f"{resource.village.folder}/{resource.item.name}/{resource.stem}{COMMITMENT_SUFFIX}"
-        path = f"{display_path}/{below}"
+        file = item_file(content / below)
+        path = f"{display_path}/{file.relative_to(content).as_posix()}"
         # Only a published list commitment needs to be compared.
-        is_compared = record_of(path) in logged and (content / below).is_file()
-        commitment = (content / below).read_bytes() if is_compared else None
+        is_compared = record_of(path) in logged and file.is_file()
+        commitment = file.read_bytes() if is_compared else None
         digest = hashlib.sha256(commitment).hexdigest() if commitment is not None else ""
         yield _CurrentFile(resource, path, digest, commitment)
 
@@ -327,7 +331,8 @@ def _former_names(
         known = (book for book in books if record_key(book) in known_keys)
         return next(known, record_of(path))
 
-    for path, versions in timeline.by_path.items():
+    for versions in timeline.by_path.values():
+        path = versions[-1].path
         name = names.get(record_key(record_name_of(path)))
         # A deleted file may have the same canonical name as a record, without being that record's file.
         if name is None or timeline.of(present[name].path) is not versions:

@@ -16,7 +16,6 @@ from generator.compare.diff.book_titles import title_with_book
 from generator.core.language import WordedError, _
 from generator.core.values.village import Village
 from generator.read.folders.find_files import County
-from generator.read.folders.stored_files import canonical_path
 from generator.read.formats.cells.article_numbers import usual_label
 from generator.read.record_path import RecordPath
 
@@ -81,7 +80,7 @@ def table_names(subject: RecordPath) -> Iterator[str]:
     """Yield the names by which a user may select a record: its own, its item's and its period's."""
     yield from (subject.title, subject.stem, subject.period.title, "/".join(subject.path.split("/")[-2:]))
     yield title_with_book(subject)
-    yield "/".join(canonical_path(subject.path).split("/")[-2:])
+    yield "/".join(subject.logged_path.split("/")[-2:])
     for item in (subject.name, subject.item.title if subject.item else subject.name):
         yield from (f"{item} {period}" for period in ("", subject.stem, subject.period.title))
         yield f"{subject.stem} {item}"

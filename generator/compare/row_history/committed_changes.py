@@ -38,8 +38,8 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.config.schema_files import SCHEMA_FOLDERS
 from generator.core.git.cat_file import BlobReader
 from generator.core.values.resource import MAPPING_FILE, WORDS
-from generator.read.folders.standing_files import logged_path
 from generator.read.record_path import RecordPath
+from generator.read.stems.standing_files import logged_path
 
 
 def committed_changes(

@@ -33,6 +33,7 @@ from generator.compare.row_history.asked_rows import (
 from generator.compare.row_history.committed_changes import committed_changes
 from generator.compare.row_history.record_log import ChangeDict, record_changes
 from generator.compare.row_history.referred_rows import asked_reference, row_referred_to
+from generator.compare.versions.document_histories import with_document_stems
 from generator.compare.versions.kept_histories import KeptHistories
 from generator.compare.versions.timeline import Timeline, VillageHistory
 from generator.core.config.county_config import CountyConfig
@@ -46,10 +47,10 @@ from generator.privacy.detectors.masking import without_any_name
 from generator.privacy.detectors.named_facts import TITLE, names_and_facts
 from generator.privacy.detectors.personal_details import detail_hits
 from generator.read.folders.find_files import County
-from generator.read.folders.standing_files import logged_path
 from generator.read.folders.stored_files import canonical_path, record_key
 from generator.read.package_reader import PackageReader
 from generator.read.record_path import RecordPath, parse_record_path
+from generator.read.stems.standing_files import logged_path
 
 
 class VersionDict(TypedDict):
@@ -104,7 +105,7 @@ def asked_row_log(
         )
     package = PackageReader(config, reads_tables=False).read_package(village)
     # A history is a pair: each file's last commit, and the timeline of all versions.
-    timeline = with_moved_tables(history[1], package, config)[0]
+    timeline = with_moved_tables(with_document_stems(history[1], config.root), package, config)[0]
     records = _all_records(package, timeline, config)
     asked, row = _asked_records(words, records, package)
     referred = None

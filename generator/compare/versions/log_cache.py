@@ -22,8 +22,8 @@ from generator.core.system.cache_database import CacheDatabase
 from generator.core.system.packed_text import digest_of, pack_text, unpack_text
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import LogEntry, days_of, read_log
-from generator.read.folders.standing_files import logged_paths
 from generator.read.folders.village_file import identifiers_in
+from generator.read.stems.standing_files import logged_paths
 
 _SUMMARY = "log"
 _FOLDERS = "log of folder"

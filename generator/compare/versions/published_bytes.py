@@ -11,7 +11,7 @@ from generator.compare.versions.public_versions import PublicVersion
 from generator.compare.versions.timeline import Timeline
 from generator.core.git.file_versions import committed_version
 from generator.core.values.resource import Package
-from generator.read.folders.stored_files import possible_paths
+from generator.read.folders.stored_files import search_keys
 
 
 class PublishedBytes(NamedTuple):
@@ -34,4 +34,4 @@ class PublishedBytes(NamedTuple):
             if content is not None and hashlib.sha256(content).hexdigest() == digest:
                 return content
         # The village's timeline lacks the files of a deleted village, and of a move that git did not detect.
-        return committed_version(self.root, version.path, digest, possible_paths)
+        return committed_version(self.root, version.path, digest, search_keys)

@@ -9,9 +9,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
+from generator.core.config.folder_names import in_own_folder
 from generator.core.values.erased_marks import ERASED, has_erased_mark
 from generator.privacy.purge.purge_record import name_pattern
-from generator.read.folders.stored_files import possible_paths, record_stem
+from generator.read.folders.stored_files import is_named_freely, possible_paths, record_stem
 
 
 class PurgedPaths:
@@ -28,7 +29,10 @@ class PurgedPaths:
 def _logged_names(name: str) -> Iterator[str]:
     yield name
     yield from possible_paths(name)
-    folder, slash, file_name = name.rpartition("/")
+    folder, slash, file_name = in_own_folder(name).rpartition("/")
+    if is_named_freely(name):
+        # The name does not say which stem the file was published under.
+        yield f"{folder}{slash}{ERASED}.{file_name.rpartition('.')[2]}"
     period = record_stem(name).partition("--")[0]
     if period and has_erased_mark(file_name):
         # The published slug may have been derived from the erased value, so any slug of the period matches.

@@ -14,6 +14,7 @@ from itertools import groupby, pairwise
 from operator import itemgetter
 from typing import NamedTuple
 
+from generator.core.config.folder_names import in_own_folder
 from generator.core.git.git_log import Commit, FileChange
 from generator.core.git.queries import LastCommits, known_folder_of
 from generator.core.git.trailers import NO_TRAILERS, Trailers
@@ -92,11 +93,11 @@ class Timeline(NamedTuple):
         """Return the versions of the record at ``path``, oldest first; none where it was never committed."""
         if path in self.by_path:
             return self.by_path[path]
-        folder = path.rpartition("/")[0]
+        folder = in_own_folder(path).rpartition("/")[0]
         key = record_key(path)
-        beside = (other for other in self.by_path if other.startswith(folder))
-        spellings = (other for other in beside if key in map(record_key, possible_paths(other)))
-        return self.by_path.get(next(spellings, ""), ())
+        beside = (other for other in self.by_path if in_own_folder(other).startswith(folder))
+        chains = (self.by_path[other] for other in beside if self.by_path[other])
+        return next((chain for chain in chains if key in map(record_key, possible_paths(chain[-1].path))), ())
 
     @property
     def digest(self) -> str:
@@ -200,7 +201,7 @@ def add_version(
     is_same = (old_name == name or change.similarity >= _SAME_FILE) and former[: len(at_target)] == at_target
     # A file that returns to an old path keeps that path's history, including the commit that removed it.
     chains[change.path] = [*chain, *(former[len(chain) :] if is_same else ()), version]
-    if is_same and old_folder == folder:
+    if is_same and in_own_folder(f"{old_folder}/") == in_own_folder(f"{folder}/"):
         chains.pop(change.former, None)
     else:
         chains[change.former] = [

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from datetime import date
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from typing import NamedTuple
 
 from generator.core.git.cat_file import BlobReader
@@ -45,18 +45,33 @@ def file_changes(folder: Path, name: str, key_of: Callable[[str], str]) -> list[
     return changes
 
 
+def changed_blobs(root: Path, folder: str) -> Iterator[dict[str, str]]:
+    """Yield the new blobs of each commit below ``folder`` by path, oldest first; "" for a deleted file."""
+    commits = ("--full-history", "--topo-order", "--reverse", "-m", "--format=%x00%x00commit")
+    files = ("--raw", "--root", "--no-abbrev", "--no-renames", "--relative", "-z")
+    listed = git_output(root, "log", *commits, *files, "HEAD", "--", f":(literal){folder}") or ""
+    for entry in listed.split("\0\0commit\0"):
+        changes = _RAW_CHANGE.findall(f"{entry}\0")
+        yield {path: "" if status == "D" else blob for blob, status, path in changes}
+
+
 # Gives the names under which a path may be known.
 # A tuple, because any wider type would accept a string, and match files by a common letter.
 NamesOf = Callable[[str], tuple[str, ...]]
 
 
 def committed_names(folder: Path, path: str, names_of: NamesOf) -> list[str]:
-    """Return ``path``, and the files ever committed beside it to which ``names_of`` gives a common name."""
-    parent, slash, _name = path.rpartition("/")
-    options = ("--full-history", "-m", "--format=", "--name-only", "--no-renames", "-z")
-    listed = git_output(folder, "log", *options, "HEAD", "--", f":(literal){parent or '.'}") or ""
-    beside = {f"{parent}{slash}{name.rpartition('/')[2]}" for name in listed.split("\0")} - {path}
-    return [path, *sorted(other for other in beside if set(names_of(other)).intersection(names_of(path)))]
+    """Return ``path``, and the files ever committed near it to which ``names_of`` gives a common name.
+
+    The folders beside that of ``path`` are searched too, because a folder may have been renamed. A file
+    matches every path in a folder if ``names_of`` gives it the name of that folder.
+    """
+    above = PurePosixPath(path).parent.parent
+    options = ("--full-history", "-m", "--format=", "--name-only", "--no-renames", "--relative", "-z")
+    listed = git_output(folder, "log", *options, "HEAD", "--", f":(literal){above}") or ""
+    beside = set(listed.split("\0")) - {path}
+    wanted = {*names_of(path), path.rpartition("/")[0]}
+    return [path, *sorted(other for other in beside if wanted.intersection(names_of(other)))]
 
 
 def committed_version(folder: Path, path: str, sha256: str, names_of: NamesOf | None = None) -> bytes | None:

@@ -147,6 +147,8 @@ class Resource:
     # Set for a published list of persons that is a plan, another body's, or in another currency.
     # The list is displayed and expires as usual, but no figure adds its amounts.
     is_unsummed: bool = False
+    # Whether the stem may differ from what the file's name says, as for ferry.yml.
+    is_named_freely: bool = field(default=False, compare=False, repr=False)
     # The encoding in which the file was read; "" if there is no readable file.
     encoding: str = field(default="", compare=False)
     # An unconfirmed scheme that a list's file states in its name, title or a column. No page may show it.
@@ -225,7 +227,8 @@ class Resource:
     @property
     def unique_path(self) -> str:
         """Return a path that identifies the record even without the other files of its folder."""
-        if not self.slug.startswith(BOOK_SLUG) or self.stem in self.path:
+        is_further_book = self.slug.startswith(BOOK_SLUG) and self.stem not in self.path
+        if not is_further_book and not self.is_named_freely:
             return self.path
         return f"{self.path.rpartition('/')[0]}/{self.stem}.{self.path.rpartition('.')[2]}"
 
@@ -286,12 +289,20 @@ class Resource:
     @property
     def title(self) -> str:
         """Return what a villager calls this page: period, scheme or item."""
-        return _titled(self.period.title, self.as_part(self.subject))
+        return _titled(self.stated_period.title, self.as_part(self.subject))
+
+    @property
+    def stated_period(self) -> Period:
+        """Return ``period``, or the corrected date of an election that keeps the stem of an earlier date."""
+        if not self.is_named_freely or self.period.kind != "day":
+            return self.period
+        day = next(iter(self.table.values.get(self.table.schema.name_of("date") or "", ())), None)
+        return Period.holding(day, "day") if day else self.period
 
     @property
     def period_title(self) -> str:
         """Return the title of all files of this period together."""
-        return _titled(self.period.title, self.subject)
+        return _titled(self.stated_period.title, self.subject)
 
     def as_part(self, text: str) -> str:
         """Return ``text``, followed by what distinguishes this file from the others of its period."""

@@ -12,7 +12,8 @@ from pathlib import Path
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.values.finding import SetupError
 from generator.core.values.village import Village
-from generator.read.folders.find_files import County, list_files, walk_county
+from generator.read.folders.find_files import County, walk_county
+from generator.read.stems.village_files import list_files
 
 FileStats = tuple[tuple[str, int, int], ...]
 

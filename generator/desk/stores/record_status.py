@@ -23,6 +23,7 @@ from generator.compare.corrections.register_aspects import nil_aspects, register
 from generator.compare.versions.public_versions import record_name
 from generator.core.config.catalogue.due_dates import DueDate
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import item_file
 from generator.core.config.settings import BASIC_ITEMS
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period
@@ -270,7 +271,7 @@ def _logged_digest(resource: Resource, content: Path) -> str:
         return resource.sha256
     try:
         return hashlib.sha256(
-            (content / resource.village.folder / record_name(resource)).read_bytes()
+            item_file(content / resource.village.folder / record_name(resource)).read_bytes()
         ).hexdigest()
     except OSError:
         return ""

@@ -12,6 +12,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import in_own_folder
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import read_stem
 from generator.core.values.village import Village
@@ -24,8 +25,9 @@ from generator.desk.submission_service import (
 )
 from generator.desk.submissions.submission_message import TYPED
 from generator.importer.import_row import RowDraft, TableSoFar
-from generator.read.folders.stored_files import record_stem, stored_files
+from generator.read.folders.stored_files import record_stem
 from generator.read.registers.village_mappings import item_mappings
+from generator.read.stems.standing_files import stored_records
 
 # The fields of a stored draft that hold the ``key``, ``shown`` and ``former_number`` of its ``RowDraft``.
 _KEY = "#row"
@@ -116,17 +118,17 @@ class TablesSoFar:
         """Return an empty draft for each table of an item's last periods, newest first."""
         folder = self._config.settings.content / village.folder / item.name
         prefix = f"{self._config.display_path(folder)}/"
-        names = {path.name for path in stored_files(folder)}
+        names = set(stored_records(folder))
         names |= {
-            path.removeprefix(prefix)
+            record_stem(path)
             for entry in self.waiting
-            for path in entry.paths
+            for path in map(in_own_folder, entry.paths)
             if path.startswith(prefix)
         }
         drafts = []
         for name in sorted(names):
             with suppress(ValueError):
-                period, slug = read_stem(record_stem(name))
+                period, slug = read_stem(name)
                 if governing := self._config.catalogue.governing(item.name, period):
                     drafts.append(RowDraft(village, governing, period, slug))
         periods = sorted({draft.period for draft in drafts}, reverse=True)

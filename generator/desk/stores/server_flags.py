@@ -21,7 +21,7 @@ from generator.desk.stores.keyed_cache import KeyedCache
 from generator.publish.builder.digests import config_digest
 from generator.publish.builder.flag_cache import FlagCache
 from generator.publish.builder.flag_inputs import HashedFiles, hash_files
-from generator.read.folders.find_files import list_files
+from generator.read.stems.village_files import list_files
 
 # This many slugs fit into one request to the gate.
 _BATCH = 50

@@ -14,6 +14,7 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from pathlib import Path
 
+from generator.core.config.folder_names import in_own_folder
 from generator.core.language import _, join_texts, translate_term, with_term
 from generator.core.values.book_kinds import group_number
 from generator.core.values.column_mapping import ColumnMapping
@@ -26,10 +27,10 @@ from generator.importer.documents.document_fields import day_of
 from generator.importer.documents.document_period import filed_period, holds_amendment, is_interim
 from generator.importer.staging.preview_checks import StagedTable
 from generator.read.documents.document_yaml import fields_of
-from generator.read.folders.standing_files import stored_file, stored_records
 from generator.read.folders.stored_files import format_of
 from generator.read.mapping_versions import mappings_of
 from generator.read.record_path import numbered_subject, parse_record_path, stored_subject
+from generator.read.stems.standing_files import stored_file, stored_records
 
 _MAX_PER_DAY = 99
 
@@ -92,7 +93,7 @@ def parse_table_path(display_path: str, snapshot: CountySnapshot) -> TablePath |
         return None
     content_roots = (config.settings.content, config.settings.private_content or config.settings.content)
     folders = [config.display_path(base / village.folder / parsed.name) for base in content_roots]
-    if display_path.rpartition("/")[0] not in folders:
+    if in_own_folder(display_path).rpartition("/")[0] not in folders:
         return None
     item = stored_subject(display_path, config).item or parsed.item
     return TablePath(display_path, village, item, parsed.period, parsed.slug, mappings_of(parsed))

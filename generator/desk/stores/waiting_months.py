@@ -11,6 +11,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from generator.check.derived_cells import complete_package
+from generator.core.config.folder_names import in_own_folder
 from generator.core.values.resource import Package
 from generator.core.values.village import Village
 from generator.desk.stores.county_cache import CountySnapshot
@@ -23,6 +24,7 @@ from generator.desk.submission_service import (
 from generator.importer.recognise.last_balances import closings_in
 from generator.importer.staging.preview_checks import StagedTable, with_staged
 from generator.read.folders.find_files import LEDGER
+from generator.read.folders.stored_files import item_of_path
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,13 +37,14 @@ class WaitingMonths:
 
     def beside(self, paths: Collection[str], among: Iterable[Submission] | None = None) -> list[Submission]:
         """Return the submissions of other months of the same ledgers; by default, those that wait."""
-        folders = tuple(path[: path.rindex("/") + 1] for path in paths if f"/{LEDGER}/" in path)
+        ledgers = (in_own_folder(path) for path in paths if item_of_path(path) == LEDGER)
+        folders = tuple(path[: path.rindex("/") + 1] for path in ledgers)
         # Without git nothing can be submitted, but a sheet can still be checked.
         with suppress(GitRefusedError):
             among = self.office.waiting() if among is None and folders else among
         related = []
         for submission in among or ():
-            has_same_ledger = any(path.startswith(folders) for path in submission.paths)
+            has_same_ledger = any(in_own_folder(path).startswith(folders) for path in submission.paths)
             if has_same_ledger and set(submission.paths).isdisjoint(paths):
                 related.append(submission)
         return related

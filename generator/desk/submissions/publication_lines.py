@@ -18,6 +18,7 @@ from hashlib import sha256
 from pathlib import Path
 
 from generator.check.new_commitment import new_commitment
+from generator.core.config.folder_names import item_file
 from generator.core.git.repository import GitRefusedError
 from generator.core.language import _
 from generator.core.values.finding import Finding
@@ -178,7 +179,7 @@ def commitments_of(
             continue
         if before is None:
             files[salt_path] = f"{salt}\n".encode("ascii")
-        commitment_path = (
+        commitment_path = item_file(
             content / location.folder / location.item.name / f"{location.stem}{COMMITMENT_SUFFIX}"
         )
         commitment = new_commitment(_as_record(record_roots, submitted, table), salt)

@@ -27,7 +27,7 @@ from generator.desk.submissions.contacts import CONTACTS, FILE, STEM
 from generator.importer.staging.import_target import is_outside
 from generator.privacy.scan.private_folders import require_private_root
 from generator.read.folders.find_files import ANSWERS, INVOICES, LEDGER, County, walk_county
-from generator.read.folders.stored_files import format_of, record_key
+from generator.read.folders.stored_files import format_of, is_named_freely, record_key
 from generator.read.mapping_versions import (
     mappings_of,
 )
@@ -185,10 +185,11 @@ class RecordRoots:
                 or format_of(path.name) not in parsed.item.formats
             ):
                 continue
-            if path.parent != base / parsed.village / parsed.name or is_outside(path, base):
+            if path.parent.parent != base / parsed.village or is_outside(path, base):
                 continue
             is_private_root = base != self.content_roots()[0]
-            if parsed.item.is_private == is_private_root and parsed.stem == record_key(path.name):
+            is_standing = parsed.stem == record_key(path.name) or is_named_freely(display_path)
+            if parsed.item.is_private == is_private_root and is_standing:
                 return TableLocation(
                     path, base, parsed.village, parsed.item, parsed.stem, mappings_of(parsed)
                 )

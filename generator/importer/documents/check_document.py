@@ -38,11 +38,11 @@ from generator.privacy.scan.stored_names import new_against_file
 from generator.read.documents.document_yaml import DocumentText, document_text, fields_of
 from generator.read.editing.next_version import EditError
 from generator.read.folders.find_files import County
-from generator.read.folders.standing_files import stored_file
 from generator.read.folders.stored_files import format_of, record_key
 from generator.read.formats.cells.quoting import quoted
 from generator.read.grids.cell_findings import HIDDEN, CellFinding
 from generator.read.package_reader import PackageReader
+from generator.read.stems.standing_files import stored_file
 
 
 @dataclass(frozen=True, slots=True)

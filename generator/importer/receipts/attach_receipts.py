@@ -49,7 +49,7 @@ from generator.privacy.scan.privacy_gate import finding_of
 from generator.privacy.scan.stored_names import always_new
 from generator.read.editing.edit_table import edited_table
 from generator.read.editing.next_version import EditError, NextVersion
-from generator.read.folders.find_files import County, stored_table, walk_county
+from generator.read.folders.find_files import County, walk_county
 from generator.read.folders.source_file import read_bytes
 from generator.read.formats.cells.damaged_text import CELL_LIMIT, FORMULA, UNSEEN
 from generator.read.formats.invoices.invoice import Invoice
@@ -68,6 +68,7 @@ from generator.read.registers.receipt_store import (
     store_of,
     stored_of,
 )
+from generator.read.stems.standing_files import stored_table
 from generator.read.tables.canonical_rows import CanonicalRows, read_rows
 from generator.read.tables.table_reader import TableReader
 

@@ -9,9 +9,10 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.values.receipt import Receipt, Stored, digests_in, receipts_in
 from generator.core.values.resource import Resource
 from generator.core.values.village import Village
-from generator.read.folders.find_files import County, list_files
+from generator.read.folders.find_files import County
 from generator.read.package_reader import PackageReader
 from generator.read.registers.receipt_store import ReceiptStore, look_up, store_of
+from generator.read.stems.village_files import list_files
 from generator.read.village_receipts import receipts_of
 
 

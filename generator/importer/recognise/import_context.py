@@ -54,6 +54,8 @@ class ImportContext:
     stored: Callable[[Village, DisclosureItem, Period], Mapping[str, Resource]] = (
         lambda _village, _item, _period: {}
     )
+    # The slugs of an item's stored files of all periods, newest first.
+    stored_slugs: Callable[[Village, DisclosureItem], Sequence[str]] = lambda _village, _item: ()
     today: date = date.max
     # Whether a village's ledgers name both entity and account.
     names_books: Callable[[Village, DisclosureItem], bool] = lambda _village, _item: True

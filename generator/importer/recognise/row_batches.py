@@ -134,7 +134,16 @@ def _with_times(batches: RowBatches, texts: _Texts, item: DisclosureItem) -> Row
             times=texts[label],
             years=years,
         )
-    return batches
+    return _with_only_year(batches, set(years.values()), item)
+
+
+def _with_only_year(batches: RowBatches, years: set[int], item: DisclosureItem) -> RowBatches:
+    """Give a list the one year that its rows state, if nothing else says when it was paid."""
+    stated = batches.stated
+    if stated.period or stated.other or stated.year or len(years) != 1 or not item.takes("year"):
+        return batches
+    (year,) = years
+    return replace(batches, stated=TableTime(Period.parse(str(year)), None, year))
 
 
 def _unknown_kinds(label: HeadingLabel, cells: Mapping[int, str]) -> list[int]:

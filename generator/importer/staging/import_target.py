@@ -21,8 +21,8 @@ from generator.importer.staging.table_csv import (
     header_of,
     parse_table_rows,
 )
-from generator.read.folders.find_files import stored_table
 from generator.read.registers.village_mappings import item_mappings
+from generator.read.stems.standing_files import stored_table
 from generator.read.tables.csv_file import canonical_csv, saved_table
 from generator.read.tables.saved_table import SavedTable
 

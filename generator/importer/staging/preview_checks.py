@@ -19,11 +19,12 @@ from generator.check.derived_cells import (
 )
 from generator.check.new_commitment import new_commitment
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import in_own_folder
 from generator.core.language import WORDING, _, translate_message
 from generator.core.values.entry_mark import REMARKS, with_mark
 from generator.core.values.finding import Finding, Place, Severity
 from generator.core.values.item import DisclosureItem
-from generator.core.values.period import Period
+from generator.core.values.period import Period, stem_of
 from generator.core.values.proof import Proof, affects_sums, is_unsettled
 from generator.core.values.resource import BookFiling, Package, PrivateList, Publication, Resource, WordLine
 from generator.core.values.table import Table
@@ -42,7 +43,7 @@ from generator.read.documents.document_file import read_document
 from generator.read.folders.find_files import public_contacts
 from generator.read.folders.overlapping_ledgers import overlap_finding
 from generator.read.folders.period_files import told_apart
-from generator.read.folders.stored_files import book_key, record_key
+from generator.read.folders.stored_files import book_key, is_named_freely, record_key
 from generator.read.formats.cells.grid import cell_name, parse_cell_name
 from generator.read.formats.cells.row_words import Role
 from generator.read.grids.accounts.account_numbers import book_numbers
@@ -285,7 +286,11 @@ def with_staged(package: Package, tables: Iterable[StagedTable], lines: Iterable
     resources = {record_key(resource.unique_path): resource for resource in package.resources}
     for table in tables:
         key = book_key(table.display_path)
-        key = key if key in resources else record_key(table.display_path)
+        if is_named_freely(table.display_path):
+            folder = table.display_path.rpartition("/")[0]
+            key = in_own_folder(f"{folder}/{stem_of(table.period, table.slug)}")
+        elif key not in resources:
+            key = record_key(table.display_path)
         resources[key] = _staged_resource(village, table, resources.get(key))
         package = replace(package, words=(*package.words, *table.words))
     ordered = sorted(
@@ -319,6 +324,7 @@ def _staged_resource(village: Village, staged: StagedTable, old: Resource | None
         parts=parts,
         findings=tuple(findings),
         committed=None if item.is_private else staged.content,
+        is_named_freely=is_named_freely(staged.display_path),
     )
     if not item.is_private or resource.is_held_back:
         return with_book_in_name(resource)

@@ -30,9 +30,9 @@ from generator.importer.write.later_tables import (
     consequences_of,
     rests_on,
 )
-from generator.read.folders.find_files import stored_table
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.heading.footers import Footer
+from generator.read.stems.standing_files import stored_table
 
 
 def follow_corrections(

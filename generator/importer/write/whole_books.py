@@ -21,8 +21,8 @@ from generator.importer.recognise.last_balances import series_columns
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.staging.import_target import ImportState
 from generator.importer.staging.stored_rows import spelt_like, stored_rows
-from generator.read.folders.stored_files import record_stem, stored_files
 from generator.read.grids.answers import Series
+from generator.read.stems.standing_files import stored_records
 
 Cells = Mapping[str, str]
 
@@ -77,8 +77,8 @@ def clash_with_records(table: ImportedTable, config: CountyConfig) -> Finding | 
     if not _is_cash_book(draft.item):
         return None
     if table.target.state == ImportState.NEW:
-        for other in stored_files(path.parent):
-            is_of_period = record_stem(other.name).partition("--")[0] == draft.period.text
+        for stem, other in stored_records(path.parent).items():
+            is_of_period = stem.partition("--")[0] == draft.period.text
             if is_of_period and _shared_accounts(draft, rows := _read_stored_rows(other, draft, config)):
                 return _twice(table, rows, config.display_path(other))
     elif table.target.state == ImportState.DIFFERENT and (

@@ -18,9 +18,9 @@ from generator.importer.recognise.join_tables import filled_sides
 from generator.importer.recognise.last_balances import period_before
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.staging.import_target import ImportState
-from generator.read.folders.standing_files import stored_file
 from generator.read.formats.cells.row_words import Role
 from generator.read.grids.cell_findings import CellFinding
+from generator.read.stems.standing_files import stored_file
 
 WAITING = "sheet-period-waiting"
 

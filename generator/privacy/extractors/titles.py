@@ -9,7 +9,7 @@ from generator.privacy.detectors.analyse_text import analyse_text
 from generator.privacy.detectors.masking import masked_text
 from generator.privacy.detectors.named_facts import TITLE
 from generator.privacy.leaks import FILENAME
-from generator.read.folders.stored_files import record_stem
+from generator.read.folders.stored_files import is_named_freely, record_stem
 from generator.read.formats.csv_text import split_table
 from generator.read.formats.text_piece import Extracted, Piece, PieceRow
 
@@ -56,7 +56,7 @@ def with_titles(path: str, extracts: Iterable[Extracted]) -> Iterator[Extracted]
     """Yield what was extracted from a file, each row with its titles, and a record's fields with its name."""
     name = name_title(path)
     of_file: tuple[Piece, ...] = (Piece(name, where=FILENAME),) if name else ()
-    is_named_record = bool(name and record_stem(path))
+    is_named_record = bool(name and (record_stem(path) or is_named_freely(path)))
     sheet = None
     titles = of_file
     # The last row before the first that has headings is the heading itself.

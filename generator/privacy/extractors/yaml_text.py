@@ -11,7 +11,7 @@ from generator.core.config.strict_yaml.yaml_result import YamlText
 from generator.core.system.lazy_regex import lazy_regex
 from generator.privacy.detectors.masking import may_need_mask
 from generator.privacy.extractors.yaml_comments import comment_start, comments_by_subject
-from generator.read.folders.stored_files import record_stem
+from generator.read.folders.stored_files import is_named_freely, record_stem
 from generator.read.formats.csv_layout import labels_of
 from generator.read.formats.text_piece import Extracted, Piece, PieceRow, lines_of
 from generator.read.formats.yaml_table import YamlTable, yaml_table
@@ -54,7 +54,7 @@ def read_yaml_text(text: str, parse_yaml: Callable[[str], YamlText] = read_yaml)
 def scanned_table(name: str, text: str) -> YamlTable | None:
     """Return the table in a YAML file. Settings have keys beside a list too, but no period in their name."""
     table = yaml_table(text)
-    if table is None or (table.other_keys and not record_stem(name)):
+    if table is None or (table.other_keys and not (record_stem(name) or is_named_freely(name))):
         return None
     return table
 

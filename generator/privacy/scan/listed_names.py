@@ -13,6 +13,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import item_folders
 from generator.core.values.finding import Severity
 from generator.core.values.item import TableSchema
 from generator.privacy.detectors.masking import without_any_name
@@ -76,7 +77,9 @@ def listed_name_leaks(
         item = config.catalogue.versions[items[title]][-1]
         if not item.is_private:
             continue
-        for path in filter(Path.is_file, (private / folder / item.name).glob("*.[cC][sS][vV]")):
+        folders = item_folders(private / folder / item.name)
+        lists = (path for stored_in in folders for path in stored_in.glob("*.[cC][sS][vV]"))
+        for path in filter(Path.is_file, lists):
             content = read_bytes(str(path), "")
             if isinstance(content, bytes) and names_listed(note, content, item.schema):
                 yield Leak(file, LISTED_NAME, severity, line, NOTE)

@@ -8,6 +8,7 @@ from functools import cached_property
 from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.folder_names import in_own_folder, item_of_folder
 from generator.core.config.settings import load_settings
 from generator.core.config.staff_language import SETTINGS
 from generator.core.git.cat_file import BlobReader
@@ -52,7 +53,7 @@ class ListedPersons:
             cells = "\n".join(searchable_texts(content)).replace(" ", "").replace("\u3000", "")
             if _without_suffix(path) not in changed and not any(name in cells for name in wanted):
                 continue
-            items = self._config.catalogue.versions.get(Path(path).parent.name)
+            items = self._config.catalogue.versions.get(item_of_folder(Path(path).parent.name))
             if items and items[-1].is_private:
                 yield from map(readable_label, persons_in(content, items[-1].schema) or ())
 
@@ -79,7 +80,7 @@ def _is_spelt_out(name: str, text: str) -> bool:
 
 
 def _without_suffix(path: str) -> str:
-    return path.rpartition(".")[0]
+    return in_own_folder(path).rpartition(".")[0]
 
 
 def _versions(private: Path, only: Collection[str] | None) -> Iterator[tuple[str, bytes]]:

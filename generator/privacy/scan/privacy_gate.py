@@ -28,9 +28,10 @@ from generator.privacy.redact.clean_own_file import shown_content
 from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.listed_names import listed_name_leaks, notes_in
 from generator.privacy.scan.scan_folder import scan_entries
-from generator.read.folders.find_files import County, VillageFiles, list_files, public_contacts
+from generator.read.folders.find_files import County, VillageFiles, public_contacts
 from generator.read.formats.ocr.reader import use_models
 from generator.read.registers.receipt_store import ReceiptFolder
+from generator.read.stems.village_files import list_files
 
 if TYPE_CHECKING:
     from generator.privacy.scan.refused_files import WorkTree

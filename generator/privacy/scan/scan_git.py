@@ -11,6 +11,7 @@ from tempfile import TemporaryDirectory
 
 from generator.core.config.county_config import load_config
 from generator.core.config.engine_version import LOCK
+from generator.core.config.folder_names import in_own_folder
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.filters import filtered_paths, is_pointer
 from generator.core.git.queries import (
@@ -165,7 +166,7 @@ def _listed_names_in_messages(additions: _Additions, tip: str) -> Iterator[Leak]
     changed: dict[str, set[str]] = {}
     for change in additions.changes:
         if change.path.endswith(COMMITMENT_SUFFIX):
-            parts = change.path.removesuffix(COMMITMENT_SUFFIX).split("/")
+            parts = in_own_folder(change.path).removesuffix(COMMITMENT_SUFFIX).split("/")
             # A changed commitment (the public fingerprint of a private list) names its list:
             # township/village/item/stem.
             changed.setdefault(change.commit, set()).add("/".join(parts[-4:]))

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from pathlib import Path
 
+from generator.core.config.folder_names import in_own_folder
 from generator.privacy.file_names import path_hits
 from generator.privacy.piece_hits import hits_in
 from generator.read.formats.text_piece import Notice
@@ -59,7 +60,7 @@ def is_part_of_same_record(path: str, other: str) -> bool:
 
     if path == other:
         return True
-    if path.rpartition("/")[0] != other.rpartition("/")[0]:
+    if in_own_folder(path).rpartition("/")[0] != in_own_folder(other).rpartition("/")[0]:
         return False
     stem = record_stem(path)
     other_stem = record_stem(other)

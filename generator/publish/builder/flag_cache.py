@@ -18,6 +18,7 @@ from pathlib import Path
 from generator.compare.versions.first_line import first_line_digest
 from generator.compare.versions.history_cache import PackedHistory
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import item_folders
 from generator.core.system.cache_cipher import decrypt, encrypt, key_from
 from generator.core.system.cache_database import CacheDatabase
 from generator.core.system.packed_text import digest_of
@@ -141,8 +142,9 @@ def _secrets(private: Path | None, village: Village, items: Iterable[str]) -> It
         return
     files: list[str] = []
     for item in items:
-        with suppress(OSError), os.scandir(f"{private}/{village.folder}/{item}") as entries:
-            files += (entry.path for entry in entries if entry.is_file(follow_symlinks=False))
+        for folder in item_folders(private / village.folder / item):
+            with suppress(OSError), os.scandir(folder) as entries:
+                files += (entry.path for entry in entries if entry.is_file(follow_symlinks=False))
     salts = [file for file in files if file.endswith(SALT_SUFFIX)]
     chosen = [min(salts)] if salts else sorted(file for file in files if format_of(file) == "csv")
     for file in chosen:

@@ -15,9 +15,9 @@ from generator.publish.builder.built_sites import PORTAL, built_site
 from generator.publish.builder.digests import config_digest, county_digest, records_digest
 from generator.publish.builder.forget_purged import predates_erasure
 from generator.publish.releases.kept_villages import SiteChange
-from generator.read.folders.find_files import list_files
 from generator.read.folders.source_file import SourceFile
-from generator.read.folders.stored_files import canonical_path, record_key
+from generator.read.folders.stored_files import canonical_path, is_named_freely, record_key
+from generator.read.stems.village_files import list_files
 
 
 def outdated_folders(
@@ -69,7 +69,8 @@ def _digests(files: Sequence[SourceFile], records: Mapping[str, str]) -> Iterato
     counts = Counter(record_key(file.display_path) for file in files)
     for file in files:
         logged = canonical_path(file.display_path)
-        if counts[record_key(file.display_path)] > 1 and isinstance(content := file.read(), bytes):
+        is_renamed = counts[record_key(file.display_path)] > 1 or is_named_freely(file.display_path)
+        if is_renamed and isinstance(content := file.read(), bytes):
             yield file.display_path, hashlib.sha256(content).hexdigest()
         else:
             yield file.display_path, records.get(logged, "")

@@ -55,8 +55,8 @@ from generator.publish.builder.reuse import PreviousBuild, source_digest
 from generator.publish.builder.summarise_village import summary_details, with_audit_texts
 from generator.publish.builder.village_output import village_files
 from generator.publish.builder.write_output import file_stats, write_files
-from generator.read.folders.find_files import list_files
 from generator.read.registers.receipt_store import store_of
+from generator.read.stems.village_files import list_files
 from generator.render.data.load_village import check_with_corrections
 from generator.render.data.lookups.guides_in_force import next_change_of_guides
 from generator.render.data.village_data import VillageData

@@ -20,7 +20,7 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.system.cache_cipher import decrypt, encrypt, key_from
 from generator.core.values.village import Village
 from generator.publish.storage.precompress import write_bytes
-from generator.read.folders.find_files import list_files
+from generator.read.stems.village_files import list_files
 
 # Each file in a pack begins with the lengths of its path and of its content.
 _HEADER = struct.Struct(">HQ")

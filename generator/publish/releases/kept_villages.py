@@ -36,9 +36,9 @@ from generator.core.values.shown_records import (
 from generator.publish.releases.rollback_hold import folder_of
 from generator.publish.releases.stage_release import manifest_in, names_in
 from generator.read.folders.find_files import County
-from generator.read.folders.standing_files import path_on_disk
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX, record_key
 from generator.read.record_path import in_other_folder, stored_subject
+from generator.read.stems.standing_files import path_on_disk
 
 _VILLAGE_FILES = ("village.yaml", "township.yaml", "publications.csv", BANK_MARKS, WORDS, MAPPING_FILE)
 

@@ -39,9 +39,9 @@ from generator.publish.storage.release_folders import (
     remove_unfinished,
 )
 from generator.publish.storage.village_trees import TREES, link_tree, tree_in
-from generator.read.folders.standing_files import path_on_disk
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX, book_path, possible_paths, record_key
 from generator.read.record_path import in_other_folder
+from generator.read.stems.standing_files import path_on_disk
 
 _ASSETS = "assets/"
 
@@ -276,11 +276,11 @@ def _withdrawn(change: SiteChange, records: Collection[str]) -> list[str]:
 
 def _deleted_file(root: Path, path: str) -> str:
     """Return the name that a deleted record had in the repository. The log has only its canonical path."""
-    folder = path.rpartition("/")[0]
+    village = path.rsplit("/", 2)[0]
     options = ("--diff-filter=D", "--no-renames", "--name-only", "--relative", "--format=", "-z")
-    deleted = (git_output(root, "log", *options, "--", folder) or "").split("\0")
+    deleted = (git_output(root, "log", *options, "--", village) or "").split("\0")
     # A further book has a path of its own in the log, so prefer the file whose only path this is.
     files = sorted(deleted, key=lambda candidate: book_path(candidate) != path)
-    names = (file.rpartition("/")[2] for file in files if path in possible_paths(file))
-    name = next(names, "")
+    file = next((file for file in files if path in possible_paths(file)), "")
+    folder, _slash, name = file.rpartition("/")
     return f"{folder}/{mask_digits(name)}" if name else path

@@ -19,8 +19,8 @@ from generator.core.system.clutter import is_hidden_or_clutter
 from generator.core.values.publication_log import CHINA, state_after
 from generator.publish.log.log_file import LogFile
 from generator.publish.storage.release_folders import RELEASES
-from generator.read.folders.standing_files import logged_file, logged_paths, standing_file
-from generator.read.folders.stored_files import CONTENT_README, book_in_name, canonical_path
+from generator.read.folders.stored_files import CONTENT_README, canonical_path, is_named_freely
+from generator.read.stems.standing_files import depends_on_folder, logged_file, logged_paths, standing_file
 
 # A cache file in the publishing folder. It links a log entry to the git tree of the records it published.
 _LOGGED_TREE = f"{RELEASES}/.records"
@@ -38,7 +38,9 @@ def hashes_below(content: Path, display_path: str) -> dict[str, str]:
     """Return the SHA-256 of every data file in ``content``, which the log calls ``display_path``."""
     files: dict[str, list[str]] = {}
     for path, logged in logged_paths(content, sorted(_files(str(content), ""))).items():
-        files.setdefault(logged, []).append(path)
+        # A document that states no date is not published, and neither is its name.
+        if not is_named_freely(logged):
+            files.setdefault(logged, []).append(path)
     hashes = {}
     for logged, twins in files.items():
         file = standing_file(content / path for path in twins) if twins[1:] else f"{content}/{twins[0]}"
@@ -91,8 +93,7 @@ def hashes_from_log(
     display_path = config.display_path(content)
     hashes = state_after(log.entries[:number])
     changed = os.fsdecode(diff.stdout).split("\0")[:-1]
-    # A file that is named after a book may change the canonical paths of the files beside it.
-    if any(map(book_in_name, changed)):
+    if any(map(depends_on_folder, changed)):
         return None
     for path in map(canonical_path, changed):
         is_data = not is_hidden_or_clutter(path) and path != CONTENT_README

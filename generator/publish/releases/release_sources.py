@@ -19,7 +19,7 @@ from generator.core.values.manifest import HISTORY, SHALLOW, Manifest
 from generator.core.values.publication_log import SET_UP_PATHS, LogEntry, LogKind
 from generator.publish.releases.stage_release import manifest_in
 from generator.publish.storage.release_folders import RELEASES
-from generator.read.folders.stored_files import possible_paths
+from generator.read.folders.stored_files import lookup_keys, search_keys
 
 _ROLLBACK_FILE = ".held"
 _COMMITS_TRIED = 50
@@ -137,10 +137,13 @@ def require_replaced_versions(
         return
     from generator.core.git.file_hashes import contents_by_path
 
-    versions = contents_by_path(
-        content, config.display_path(content), {path for path, _digest in replaced}, possible_paths
-    )
-    if any(digest not in versions.get(path, ()) for path, digest in replaced):
+    wanted = {key for path, _digest in replaced for key in lookup_keys(path)}
+    versions = contents_by_path(content, config.display_path(content), wanted, search_keys)
+
+    def is_committed(path: str, digest: str) -> bool:
+        return any(digest in versions.get(key, ()) for key in lookup_keys(path))
+
+    if not all(is_committed(path, digest) for path, digest in replaced):
         raise SetupError(
             _(
                 "This clone has only recent history (it is shallow), "

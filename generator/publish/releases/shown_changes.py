@@ -37,7 +37,7 @@ from generator.core.values.shown_records import (
 )
 from generator.publish.releases.stage_release import StagedRelease, manifest_in
 from generator.publish.storage.release_folders import current_release
-from generator.read.folders.standing_files import logged_path, spellings_of
+from generator.read.stems.standing_files import logged_path, spellings_of
 
 # Configuration files that affect no logged page property, so their authors are not logged.
 _NOT_RENDERED = (

@@ -13,6 +13,7 @@ from functools import cached_property
 from generator.compare.changes.snapshots import Snapshot, is_compared
 from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import in_own_folder
 from generator.core.config.schema_files import SCHEMA_FOLDERS
 from generator.core.git.cat_file import BlobReader
 from generator.core.git.run_git import run_git
@@ -20,8 +21,9 @@ from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.resource import MAPPING_FILE, WORDS
 from generator.read.folders.find_files import COUNTY
 from generator.read.folders.shown_files import ShownFiles
-from generator.read.folders.stored_files import possible_paths, record_stem
+from generator.read.folders.stored_files import is_named_freely, possible_paths, record_stem
 from generator.read.record_path import definition_of
+from generator.read.stems.standing_files import logged_path
 
 _RAW = ("--raw", "--no-abbrev", "--relative", "-z")
 # The start of a regular file's mode in git. Other modes are of links, or of files that do not exist.
@@ -86,7 +88,9 @@ class StagedSnapshots:
             for path in self.base.content_ids
             if self._village_of(path) in reread or self._is_redefined(path)
         )
-        return {_folder(path) for path in (*self._former, *others) if record_stem(path)}
+        return {
+            _folder(path) for path in (*self._former, *others) if record_stem(path) or is_named_freely(path)
+        }
 
     def _versions(self, folder: str, logged: Mapping[str, str], present: Mapping[str, str]) -> dict[str, str]:
         """Return the real path and the blob of each ``logged`` version, or else those of its present file."""
@@ -94,7 +98,7 @@ class StagedSnapshots:
         by_path = {}
 
         def take(path: str, blob: str) -> None:
-            for name in possible_paths(path):
+            for name in self._logged_paths(path):
                 if name in missing and self._digest(blob) == missing[name]:
                     del missing[name]
                     by_path[path] = blob
@@ -105,10 +109,13 @@ class StagedSnapshots:
         for path, blob in self._committed_blobs(folder) if missing else ():
             take(path, blob)
         for path, blob in present.items():
-            if path not in by_path and not missing.keys().isdisjoint(possible_paths(path)):
+            if path not in by_path and not missing.keys().isdisjoint(self._logged_paths(path)):
                 self.lacking.add(path)
                 by_path[path] = blob
         return by_path
+
+    def _logged_paths(self, path: str) -> tuple[str, ...]:
+        return (logged_path(self._config.root, path),) if is_named_freely(path) else possible_paths(path)
 
     def _former_blobs(self) -> Iterator[tuple[str, str]]:
         """Yield each file that differs, with its blob in the base; "" if it is new."""
@@ -148,10 +155,10 @@ class StagedSnapshots:
     def _committed_blobs(self, folder: str) -> Iterator[tuple[str, str]]:
         """Yield each version that a file in ``folder`` has had, newest first."""
         options = ("--full-history", "-m", "--root", "--format=", "--no-renames", *_RAW)
-        fields = self._git("log", *options, self._commit, "--", f":(literal){folder}")
+        fields = self._git("log", *options, self._commit, "--", f":(literal){self._village_of(f'{folder}/')}")
         for head, path in zip(fields, fields, strict=True):
             _old_mode, mode, _old_blob, blob, _status = head.split()
-            if mode.startswith(_FILE_MODE):
+            if mode.startswith(_FILE_MODE) and _folder(path) == folder:
                 yield path, blob
 
     def _git(self, *arguments: str) -> Iterator[str]:
@@ -180,4 +187,4 @@ def _redefined_items(former: Catalogue | None, today: Catalogue) -> Iterator[str
 
 
 def _folder(path: str) -> str:
-    return path.rpartition("/")[0]
+    return in_own_folder(path).rpartition("/")[0]

@@ -27,7 +27,7 @@ from generator.core.values.publication_log import (
 from generator.core.values.shown_records import WAITS, ShownState, read_aspects, shown_after
 from generator.publish.releases.record_hashes import hashes_below
 from generator.publish.storage.release_folders import CURRENT
-from generator.read.folders.standing_files import path_on_disk, spellings_of
+from generator.read.stems.standing_files import path_on_disk, spellings_of
 
 # Keys in the clone's git configuration:
 _SERVER = "cunwu.server"  # a remote that has published during a push

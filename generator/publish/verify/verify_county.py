@@ -62,7 +62,7 @@ from generator.publish.verify.verify_site import (
     with_lag_told_once,
 )
 from generator.publish.verify.web_reader import WebReader
-from generator.read.folders.stored_files import possible_paths
+from generator.read.folders.stored_files import lookup_keys, search_keys
 
 
 class VerifyOptions(NamedTuple):
@@ -335,16 +335,19 @@ def _check_history(
             )
         )
         return
-    versions = CommittedVersions(
-        root, settings.content, (path for entry in entries for path in entry.changes), possible_paths
-    )
+    logged = (key for entry in entries for path in entry.changes for key in lookup_keys(path))
+    versions = CommittedVersions(root, settings.content, logged, search_keys)
     if not versions:
         skipped.append(_("There is no version history here, so earlier versions were not verified"))
         return
+
+    def is_committed(path: str, digest: str) -> bool:
+        return any(versions.holds(key, digest) for key in lookup_keys(path))
+
     purged: dict[str, frozenset[str] | None] = {}
     yield from verify_purges(root, entries, purged)
     verified = sum(
-        versions.holds(path, digest) for entry in entries for path, digest in entry.changes.items() if digest
+        is_committed(path, digest) for entry in entries for path, digest in entry.changes.items() if digest
     )
     notes.append(
         ngettext(
@@ -353,4 +356,4 @@ def _check_history(
             verified,
         ).format(count=verified)
     )
-    yield from verify_versions(entries, versions.holds, purged)
+    yield from verify_versions(entries, is_committed, purged)

@@ -18,7 +18,7 @@ from generator.core.values.record_text import RecordText, TextRole
 from generator.core.values.resource import Resource
 from generator.core.values.village import Village
 from generator.read.documents.document_texts import document_texts, shows_own_status
-from generator.read.folders.find_files import ANSWERS, VillageFiles, list_files, walk_county
+from generator.read.folders.find_files import ANSWERS, VillageFiles, walk_county
 from generator.read.folders.shown_files import ShownFiles
 from generator.read.grids.schema_roles import reports_accounts
 from generator.read.grids.titles.title_answers import accepted_in, is_acceptance, wording_of
@@ -34,6 +34,7 @@ from generator.read.grids.titles.title_meaning import (
 from generator.read.grids.titles.titled_villages import OTHER_VILLAGE, village_objections
 from generator.read.grids.village_columns import other_village_row
 from generator.read.registers.village_words import read_words
+from generator.read.stems.village_files import list_files
 from generator.read.tables.row_doubts import as_note
 
 # With these findings, a record's money was not received or paid by the village.

@@ -11,6 +11,7 @@ from functools import partial
 from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import item_of_folder
 from generator.core.config.permissions import BANK_FOLDER, BANK_MARKS
 from generator.core.language import _, translate_message
 from generator.core.system.clutter import is_hidden_or_clutter
@@ -23,7 +24,6 @@ from generator.core.values.village import Contact, Township, Village
 from generator.read.folders.guest_tables import is_guest
 from generator.read.folders.shown_files import ShownFiles
 from generator.read.folders.source_file import SourceFile, read_bytes
-from generator.read.folders.standing_files import further_books, stored_file
 from generator.read.folders.stored_files import (
     COMMITMENT_SUFFIX,
     CONTENT_README,
@@ -239,8 +239,8 @@ def _read_village(
     )
 
 
-def list_files(village: Village, config: CountyConfig) -> VillageFiles:
-    """Return the village's files from the public and the private content folder, in order of name."""
+def find_files(village: Village, config: CountyConfig) -> VillageFiles:
+    """Return the village's files in order of name. ``list_files`` adds their canonical names."""
     findings: list[Finding] = []
     files: list[SourceFile] = []
     bank: list[SourceFile] = []
@@ -298,7 +298,7 @@ def _stray_files(
     for path in paths:
         if not path.is_relative_to(base) or config.display_path(path) not in rejected:
             continue
-        top = path.relative_to(base).parts[0]
+        top = item_of_folder(path.relative_to(base).parts[0])
         item = top if top in config.catalogue.versions else ""
         for file in _files_at(path):
             yield SourceFile(str(file), config.display_path(file), item, file.name, is_private=False)
@@ -362,7 +362,7 @@ def _unknown_item(folder: Path, config: CountyConfig) -> Finding:
     """Return the finding for a folder that is not an item's, with the nearest name if one is close."""
     from difflib import get_close_matches
 
-    finding = Finding.of("item-unknown", Place(config.display_path(folder)), item=folder.name)
+    finding = Finding.of("item-unknown", Place(config.display_path(folder)), name=mask_digits(folder.name))
     typed = folder.name.lower()
     names = config.catalogue.versions
     longer = [name for name in names if typed in name.split("_")]
@@ -376,7 +376,7 @@ def _unknown_item(folder: Path, config: CountyConfig) -> Finding:
 def _item_files(
     folder: Path, config: CountyConfig, is_private: bool, findings: list[Finding], folders: FolderEntries
 ) -> Iterator[SourceFile]:
-    item = folder.name
+    item = item_of_folder(folder.name)
     versions = config.catalogue.versions.get(item)
     if versions is None:
         findings.append(_unknown_item(folder, config))
@@ -407,10 +407,6 @@ def _item_files(
             findings += _list_folder_findings(entries, item, display_path, config)
         return
     shown = ShownFiles(config.root / LOG)
-    books = {}
-    if item == LEDGER:
-        # Use the folder in the county's root: the commit hook reads copies, beside which there is no log.
-        books = further_books(config.root / display_path, [entry.name for entry in entries])
     for entry in entries:
         if entry.is_dir(follow_symlinks=False):
             findings.append(_unexpected(entry.path, config))
@@ -423,7 +419,6 @@ def _item_files(
                 name=entry.name,
                 is_private=is_private,
                 published=shown,
-                book_name=books.get(entry.name, ""),
             )
 
 
@@ -473,23 +468,6 @@ def placed(file: SourceFile, config: CountyConfig) -> SourceFile:
     if isinstance(content, bytes) and is_guest(content, config.catalogue.versions[file.item][-1], guest):
         return replace(file, item=guest.name).holding(content)
     return file
-
-
-def stored_table(village_folder: Path, item: str, stem: str, config: CountyConfig) -> Path:
-    """Return the path of an item's table, or the path for a new one if it does not exist.
-
-    The table may be in the folder of another item whose schema says that it ``also_holds`` this one.
-    """
-    versions = config.catalogue.versions
-    for item_versions in versions.values():
-        host = item_versions[-1]
-        if host.accepts.also_holds != item:
-            continue
-        path = stored_file(village_folder / host.name, stem)
-        if path.is_file() and is_guest(path.read_bytes(), host, versions[item][-1]):
-            return path
-    formats = versions[item][-1].formats if item in versions else ()
-    return stored_file(village_folder / item, stem, *formats)
 
 
 def sorted_entries(folder: Path | str) -> list[os.DirEntry[str]]:

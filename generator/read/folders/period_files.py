@@ -8,6 +8,7 @@ from dataclasses import replace
 from itertools import groupby
 
 from generator.core.values.resource import Resource
+from generator.read.folders.stored_files import NAMED_FREELY
 
 
 def told_apart(resources: Iterable[Resource]) -> Iterator[Resource]:
@@ -24,9 +25,20 @@ def told_apart(resources: Iterable[Resource]) -> Iterator[Resource]:
             continue
         entities = [_entities(file) for file in files]
         counts = Counter(entity for file_entities in entities for entity in file_entities)
-        for position, (resource, file_entities) in enumerate(zip(files, entities, strict=True), 1):
+        paths = [file.path for file in _in_numbered_order(files)]
+        for resource, file_entities in zip(files, entities, strict=True):
+            position = paths.index(resource.path) + 1
             is_only = len(file_entities) == 1 and counts[min(file_entities)] == 1
             yield replace(resource, position=position, owner=min(file_entities) if is_only else "")
+
+
+def _in_numbered_order(files: list[Resource]) -> list[Resource]:
+    """Return elections and rules in the order of their dates, if each states one."""
+    if files[0].item.name not in NAMED_FREELY or not files[0].item.is_document:
+        return files
+    dates = {file.path: file.table.values.get(file.table.schema.name_of("date") or "") for file in files}
+    days = {path: column[0] for path, column in dates.items() if column and column[0]}
+    return sorted(files, key=lambda file: days[file.path]) if len(days) == len(files) else files
 
 
 def _entities(resource: Resource) -> set[str]:

@@ -10,9 +10,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from functools import lru_cache
 from math import inf
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from typing import NamedTuple
 
+from generator.core.config.folder_names import in_own_folder
 from generator.core.values.item import FORMATS
 from generator.core.values.publication_log import read_log
 from generator.core.values.resource import Resource
@@ -26,7 +27,14 @@ from generator.core.values.shown_records import (
     ShownState,
     read_aspects,
 )
-from generator.read.folders.stored_files import canonical_path, record_key
+from generator.read.folders.stored_files import (
+    NAMED_FREELY,
+    canonical_path,
+    is_named_freely,
+    item_of_path,
+    record_key,
+    record_stem,
+)
 
 
 class _Shown(NamedTuple):
@@ -50,6 +58,8 @@ class _Shown(NamedTuple):
     schemas: dict[str, str]
     # The (name, SHA-256) of the files in the log's first entries, if those do not say what was shown.
     stateless: set[tuple[str, str]]
+    # The stem of each logged hash of the items that are named freely, by ``_folder_name`` and by folder.
+    stems: dict[str, dict[str, dict[str, str]]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,6 +101,10 @@ class ShownFiles:
 
     def first_reader(self, path: str, sha256: str) -> str | None:
         """Return the edition of the readers that first published this version; None if none did."""
+        if is_named_freely(path):
+            file = PurePosixPath(in_own_folder(path))
+            stem = self.stems_in(file.parent.as_posix()).get(sha256, file.stem)
+            path = file.with_stem(stem).as_posix()
         return self._read().ever.get((_name(path), sha256))
 
     def readers(self, path: str) -> set[str]:
@@ -125,6 +139,12 @@ class ShownFiles:
         folder_paths = (path for path in shown.last if path.startswith(f"{folder}/"))
         return {path: shown.last[path] for path in folder_paths if path not in shown.offline}
 
+    def stems_in(self, folder: str) -> dict[str, str]:
+        """Return the stem of each published version in a folder of freely named files, by its SHA-256."""
+        namesakes = self._read().stems.get(_folder_name(folder), {})
+        # A village that has moved to another township is in the log under its former path.
+        return namesakes.get(folder) or next(reversed(namesakes.values()), {})
+
     def supporting(self, path: str) -> str:
         """Return the last logged SHA-256 of a file without a page, such as words.csv; "" if there is none."""
         return self._read().offline.get(path) or ""
@@ -158,6 +178,7 @@ class ShownFiles:
                 versions={},
                 schemas={},
                 stateless=set(),
+                stems={},
             )
         stat = self.log.stat()
         return _shown(self.log, stat.st_size, stat.st_mtime_ns)
@@ -167,6 +188,11 @@ def _name(path: str) -> str:
     """Return "village/file name", which stays the same when a village or a table moves to another folder."""
     # The path ends in village/item/file, of which the item is left out.
     return "/".join(canonical_path(path).split("/")[-3::2])
+
+
+def _folder_name(folder: str) -> str:
+    """Return "village/item", which stays the same when a village moves."""
+    return "/".join(folder.split("/")[-2:])
 
 
 def _is_unreached(path: str, aspects: dict[str, str | None]) -> bool:
@@ -187,6 +213,7 @@ def _shown(log: Path, *_version: int) -> _Shown:
     unsealed: set[str] = set()
     mappings: dict[str, dict[int, str]] = {}
     stateless: set[tuple[str, str]] = set()
+    stems: dict[str, dict[str, dict[str, str]]] = {}
     for entry in read_log(log.read_bytes())[0]:
         changed: dict[str, str | None] = {}
         for folder, records in entry.shown.items():
@@ -202,6 +229,9 @@ def _shown(log: Path, *_version: int) -> _Shown:
         for path in {*entry.changes, *changed}:
             digest = digests.get(path)
             text = aspects.get(path)
+            if digest and item_of_path(path) in NAMED_FREELY and (stem := record_stem(path)):
+                folder = path.rpartition("/")[0]
+                stems.setdefault(_folder_name(folder), {}).setdefault(folder, {})[digest] = stem
             if text and f"{UNSEALED}=" in text:
                 unsealed.add(path)
             elif digest or (path in unsealed and not text and not _is_unreached(path, aspects)):
@@ -228,4 +258,5 @@ def _shown(log: Path, *_version: int) -> _Shown:
         versions=versions,
         schemas=schemas,
         stateless=stateless,
+        stems=stems,
     )

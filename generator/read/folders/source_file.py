@@ -50,8 +50,8 @@ class SourceFile:
     name: str
     is_private: bool
     published: ShownFiles | None = field(default=None, compare=False, repr=False)
-    # The canonical name of a ledger that is a further book of its period.
-    book_name: str = ""
+    # Set if the file's own name does not give its canonical name, as for a further book of a period.
+    canonical_name: str = ""
     # The mappings that the village saved for the file's item.
     mappings: Sequence[ColumnMapping] = field(default=(), compare=False, repr=False)
     _content: bytes | None = field(default=None, init=False, compare=False, repr=False)
@@ -60,7 +60,7 @@ class SourceFile:
     @property
     def stem(self) -> str:
         """Return the record's canonical name, such as 2026-10; "" if the file name has no period."""
-        return record_stem(self.book_name or self.name)
+        return record_stem(self.canonical_name or self.name)
 
     @property
     def is_commitment(self) -> bool:

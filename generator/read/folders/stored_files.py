@@ -15,6 +15,7 @@ from functools import lru_cache
 from itertools import starmap
 from pathlib import Path
 
+from generator.core.config.folder_names import in_own_folder, item_of_folder
 from generator.core.system.clutter import is_clutter, is_hidden_or_clutter
 from generator.core.values.book_kinds import (
     AccountKind,
@@ -29,6 +30,8 @@ from generator.core.values.period import read_stem, stem_of
 from generator.core.values.resource import BOOK_SLUG
 
 _LEDGER_FOLDER = "finance"
+# The items whose files need no period in their names, because they state their own dates.
+NAMED_FREELY = (_LEDGER_FOLDER, "election", "village_rules")
 COMMITMENT_SUFFIX = ".sealed.yaml"
 SALT_SUFFIX = ".salt"
 # The suffix of the private file that names the payee, handler and approver of each ledger entry.
@@ -52,13 +55,19 @@ def precedence(path: str, *, is_online: bool) -> tuple[bool, bool]:
     return not is_online, format_of(path) != "csv"
 
 
+def item_of_path(path: str) -> str:
+    """Return the name of the item in whose folder the file at ``path`` is."""
+    folder = path.rpartition("/")[0]
+    return item_of_folder(folder.rpartition("/")[2])
+
+
 def record_stem(path: str) -> str:
     """Return the canonical stem of the record in the file at ``path``; "" if its name states no period."""
     return _read_name(path.rpartition("/")[2])[0]
 
 
 def canonical_path(path: str) -> str:
-    """Return ``path`` with the file's name reduced to its canonical stem and its suffix.
+    """Return ``path`` with the item's own name for its folder, and its canonical stem for its name.
 
     The publication log and the pages use this form, because other words in a name may be personal data.
 
@@ -67,18 +76,39 @@ def canonical_path(path: str) -> str:
     """
     folder, slash, name = path.rpartition("/")
     stem, suffix = _read_name(name)
-    return f"{folder}{slash}{stem}{suffix}" if stem and format_of(suffix) in FORMATS else path
+    if not stem or format_of(suffix) not in FORMATS:
+        return path
+    return in_own_folder(f"{folder}{slash}{stem}{suffix}")
 
 
 def record_key(path: str) -> str:
     """Return the folder and canonical stem, which identify a record whatever its file name and format.
 
-    A path that is not a record's is returned unchanged.
+    For a file that is not a record, this is its ``canonical_path``.
     """
     folder, slash, name = path.rpartition("/")
     stem, suffix = _read_name(name)
     is_record = stem and format_of(suffix) in FORMATS and suffix != COMMITMENT_SUFFIX
-    return f"{folder}{slash}{stem}" if is_record else path
+    return in_own_folder(f"{folder}{slash}{stem}") if is_record else canonical_path(path)
+
+
+def is_named_freely(path: str) -> bool:
+    """Return whether a file's name is not enough to give its stem, which ``stems.free_names`` then decides.
+
+    This holds for a ledger whose name has no year. It holds for an election or a set of rules too, unless the
+    name is a canonical stem or has a period and a slug.
+    """
+    name = path.rpartition("/")[2]
+    stem, suffix = _read_name(name)
+    if name == stem + suffix or "--" in stem:
+        return False
+    item = item_of_path(path)
+    if item not in NAMED_FREELY or _is_special(name) or name.lower().startswith("readme"):
+        return False
+    if item == _LEDGER_FOLDER:
+        # A year without a readable period is a typo, or the date of a copy.
+        return not stem and format_of(name) in TABLE_FORMATS and not re.search(r"\d{4}", name)
+    return format_of(name) in FORMATS
 
 
 # Caching pays off because all villages use much the same file names.
@@ -94,12 +124,7 @@ def _read_name(name: str) -> tuple[str, str]:
     suffix = name.removeprefix(written)
     with suppress(ValueError):
         return stem_of(*read_stem(written)), suffix
-    # The program chooses the names of these files itself, so do not search them for a freely written period.
-    if special_suffix or name.endswith(PARTIES_SUFFIX) or is_hidden_or_clutter(name) or name in _OF_VILLAGE:
-        return "", suffix
-    # Reject a name that is not valid UTF-8 or has control characters. It is displayed in an altered form,
-    # under which git cannot find the file.
-    if re.search("[\x00-\x1f\udc80-\udcff\ufffd]", name):
+    if _is_special(name):
         return "", suffix
     from generator.read.formats.cells.name_dates import period_in_name
 
@@ -111,15 +136,24 @@ def _read_name(name: str) -> tuple[str, str]:
     return period.text if period else "", suffix
 
 
+def _is_special(name: str) -> bool:
+    """Return whether a name cannot be one that a person chose for a record."""
+    is_of_program = name.endswith((COMMITMENT_SUFFIX, SALT_SUFFIX, PARTIES_SUFFIX)) or name in _OF_VILLAGE
+    # A name that is not valid UTF-8 or has control characters is displayed in an altered form, under which
+    # git cannot find the file.
+    is_unprintable = re.search("[\x00-\x1f\udc80-\udcff\ufffd]", name) is not None
+    return is_of_program or is_unprintable or is_hidden_or_clutter(name)
+
+
 def book_in_name(path: str, village: str = "") -> Mapping[str, str]:
     """Return the "entity" and the "account" that the name of a ledger's file states, if any.
 
     ``village`` is the name of the ledger's village, which is not a part of a group's name.
     """
-    folder, _slash, name = path.rpartition("/")
+    name = path.rpartition("/")[2]
     # Only a group's name can depend on the village. Other names are cached once for all villages.
     village = village if owner_kind(name) is OwnerKind.GROUP else ""
-    return _read_book(name, village) if folder.rpartition("/")[2] == _LEDGER_FOLDER else {}
+    return _read_book(name, village) if item_of_path(path) == _LEDGER_FOLDER else {}
 
 
 @lru_cache(maxsize=4_096)
@@ -157,7 +191,7 @@ def short_book_path(path: str) -> str:
 
 def _path_of_book(path: str, names: Mapping[str, str]) -> str:
     canonical = canonical_path(path)
-    if not names or canonical == path or "--" in record_stem(path):
+    if not names or "--" in record_stem(path):
         return canonical
     stem, dot, suffix = canonical.rpartition(".")
     return f"{stem}--{BOOK_SLUG}{'-'.join(starmap(_in_ascii, names.items()))}{dot}{suffix}"
@@ -174,6 +208,18 @@ def _in_ascii(role: str, name: str) -> str:
 def possible_paths(path: str) -> tuple[str, ...]:
     """Return the canonical paths under which a file may be published, depending on the files beside it."""
     return tuple(dict.fromkeys((canonical_path(path), book_path(path), short_book_path(path))))
+
+
+def search_keys(path: str) -> tuple[str, ...]:
+    """Return a file's ``possible_paths``, and its folder if it may hold any record of that folder."""
+    if is_named_freely(path):
+        return (*possible_paths(path), in_own_folder(path).rpartition("/")[0])
+    return possible_paths(path)
+
+
+def lookup_keys(path: str) -> tuple[str, str]:
+    """Return the ``search_keys`` of which a file has one if it may hold the record with a logged ``path``."""
+    return path, path.rpartition("/")[0]
 
 
 def book_key(path: str) -> str:

@@ -14,6 +14,7 @@ from decimal import Decimal
 from pathlib import Path
 from typing import NamedTuple
 
+from generator.core.config.folder_names import item_file
 from generator.core.language.languages import ENGLISH
 from generator.core.language.narrow_marks import is_without_chinese
 from generator.core.values.erased_marks import has_erased_mark
@@ -74,7 +75,7 @@ class PartyLine(NamedTuple):
 
 def parties_path(private: Path, village: str, item: str, stem: str) -> Path:
     """Return the path of a ledger's .parties.csv; ``village`` is a folder below ``private``."""
-    return private / village / item / f"{stem}{PARTIES_SUFFIX}"
+    return item_file(private / village / item / f"{stem}{PARTIES_SUFFIX}")
 
 
 def party_name(text: str) -> str:

@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
+from generator.core.config.folder_names import in_own_folder
 from generator.core.git.file_versions import committed_version
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.finding import Finding, Place
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 from generator.read.folders.shown_files import ShownFiles
-from generator.read.folders.stored_files import possible_paths
+from generator.read.folders.stored_files import search_keys
 from generator.read.formats.cells.entry_texts import likely_side
 from generator.read.formats.cells.header_names import heading_set
 from generator.read.formats.cells.quoting import typed
@@ -164,4 +165,5 @@ def _published_content(ledger: Resource, shown: ShownFiles) -> bytes | None:
     if ledger in shown:
         return ledger.committed
     digest = shown.last(ledger)
-    return committed_version(shown.log.parent, ledger.path, digest, possible_paths) if digest else None
+    path = ledger.unique_path if ledger.is_named_freely else ledger.path
+    return committed_version(shown.log.parent, in_own_folder(path), digest, search_keys) if digest else None

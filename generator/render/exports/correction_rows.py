@@ -22,7 +22,7 @@ from generator.compare.corrections.row_lives import RowLife, current_rows, follo
 from generator.core.language import _
 from generator.core.values.resource import Resource, publishable
 from generator.privacy.detectors.detect_personal_data import office_lines
-from generator.read.folders.stored_files import canonical_path
+from generator.read.folders.stored_files import canonical_path, is_named_freely
 from generator.render.data.public_corrections import public_correction
 from generator.render.data.village_data import VillageData
 from generator.render.exports.export_tables import (
@@ -98,8 +98,13 @@ def _with_withdrawn_rows(correction: Correction) -> Correction:
 def _details(correction: Correction, offices: frozenset[str]) -> Row:
     reason = correction.reason and reason_text(correction, offices)
     trailers = (redact_text(text, "", offices) for text in (correction.role, correction.reviewed, reason))
-    path = canonical_path(correction.path)
+    path = _published_path(correction.path, correction)
     return correction.since, correction.kind_title, *trailers, correction.commit, path
+
+
+def _published_path(path: str, correction: Correction) -> str:
+    """Return a path of the corrected file without the words of its name, which may be personal."""
+    return correction.subject.logged_path if is_named_freely(path) else canonical_path(path)
 
 
 def _changes(correction: Correction, offices: frozenset[str]) -> Iterator[_Change]:
@@ -155,7 +160,7 @@ def _origin(oldest: Correction) -> str:
     """Return the start of a record's row ids: its name and log entry before its first correction."""
     path = oldest.before.path if oldest.before else oldest.edited_path
     entry = int(oldest.before.line) if oldest.before else 0
-    name = "/".join(PurePosixPath(canonical_path(path)).with_suffix("").parts[-3:])
+    name = "/".join(PurePosixPath(_published_path(path, oldest)).with_suffix("").parts[-3:])
     return f"{name}#{entry}"
 
 

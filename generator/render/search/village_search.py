@@ -391,5 +391,7 @@ def _note(village_data: VillageData, resource: Resource) -> str:
         return note
     if resource_title(resource) != resource.title:
         doubts = (*lapse_of(village_data, resource), *title_notes(village_data, resource))
-        return " · ".join((resource.period.title, *doubts, vote_kind(resource) or resource.item.shown_title))
+        return " · ".join(
+            (resource.stated_period.title, *doubts, vote_kind(resource) or resource.item.shown_title)
+        )
     return village_data.category_title(resource.item.category)

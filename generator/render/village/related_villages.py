@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING, NamedTuple
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import N_
 from generator.core.values.village import Superiors, Village
-from generator.read.folders.find_files import County, list_files
+from generator.read.folders.find_files import County
+from generator.read.stems.village_files import list_files
 
 if TYPE_CHECKING:
     from generator.render.parts.links import ListLink

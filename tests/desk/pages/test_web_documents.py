@@ -10,12 +10,13 @@ import pytest
 from openpyxl import load_workbook
 
 from generator.core.config.county_config import load_config
+from generator.core.config.folder_names import item_of_folder
 from generator.core.values.finding import Finding, Place, Severity
 from generator.core.values.period import read_stem
 from generator.desk.pages.views.document_view import document_view
 from generator.read.documents.document_yaml import document_text, fields_of
-from generator.read.folders.stored_files import record_stem
 from generator.read.grids.cell_findings import CellFinding
+from generator.read.stems.free_names import free_stem
 from tests.support.chinese_sample import chinese_sample
 from tests.support.desk.clerks import (
     Clerk,
@@ -49,6 +50,7 @@ def county(tmp_path: Path) -> Path:
     ("file", "text", "field"),
     [
         ("village_rules/村规民约2019.md", "# 村规民约\n2019年6月8日通过\n\n第一条 {}\n", "条款.0.内容"),
+        ("rules/渡船.md", "# 渡船公约\n2019年6月8日通过\n\n第一条 {}\n", "条款.0.内容"),
         (
             "election/2019年6月8日.csv",
             "{}\n选举日,2019-06-08\n姓名,职务,得票,结果\n任宝山,主任,534,当选\n",
@@ -66,7 +68,7 @@ def test_a_correction_keeps_the_name_and_format_of_its_file(
     git(county, "commit", "-m", "交表")
     files, clerk = sorted(path.parent.iterdir()), Clerk(county, tmp_path / "home")
 
-    page = begun(clerk, path.parent.name, stem=record_stem(file))
+    page = begun(clerk, item_of_folder(path.parent.name), stem=free_stem(path))
     hand_in(clerk, filled(clerk, page, shown_fields(page) | {field: "改过的话"}), reason="抄错了")
     enrolled(clerk)
     assert "原来的话" in clerk.get(waiting(clerk)).text

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from generator.importer.staging.table_csv import csv_content
-from generator.read.folders.find_files import list_files
+from generator.read.stems.village_files import list_files
 from tests.support.importer.reading import asked_for, county, read
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from generator.core.system import file_stats
-from generator.read.folders.find_files import list_files
+from generator.read.stems.village_files import list_files
 from tests.support.build.light import build
 
 pytestmark = pytest.mark.slow

@@ -67,7 +67,7 @@ def test_a_file_name_is_stem_and_suffix(name: str, stem: str, suffix: str):
             HE,
             ["content_private/dong/xi/village.yaml:::file-unexpected"],
         ),
-        (f"{XI}/Finance/2026-01.csv", "", [f"{XI}/Finance:::item-unknown"]),
+        (f"{XI}/finanse/2026-01.csv", "", [f"{XI}/finanse:::item-unknown"]),
         ("content/DONG/township.yaml", 'name: 镇\ncode: "999902000000"\n', ["content/DONG:::folder-name"]),
         ("content/nan/township.yaml", "name: 镇\n", ["content/nan/township.yaml:1:code:village-file"]),
     ],

@@ -8,8 +8,9 @@ import pytest
 
 from generator.core.config.county_config import load_config
 from generator.privacy.scan.privacy_gate import PrivacyGate
-from generator.read.folders.find_files import list_files, walk_county
+from generator.read.folders.find_files import walk_county
 from generator.read.package_reader import PackageReader
+from generator.read.stems.village_files import list_files
 from tests.support.sample import AS_OF, copy_sample
 
 pytestmark = pytest.mark.slow

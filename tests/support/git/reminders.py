@@ -10,8 +10,8 @@ from generator.core.config.county_config import load_config
 from generator.core.values.publication_log import NAME, START, LogEntry, LogKind
 from generator.publish.review.staged_corrections import unexplained_corrections
 from generator.read.folders.find_files import walk_county
-from generator.read.folders.standing_files import logged_path
 from generator.read.folders.stored_files import record_stem
+from generator.read.stems.standing_files import logged_path
 
 _DAY = date(2026, 4, 1)
 

@@ -11,6 +11,7 @@ from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
+from generator.core.config.folder_names import item_of_folder
 from generator.core.git.run_git import git_output
 from generator.core.values.flag import Flag
 from generator.core.values.publication_log import CHINA
@@ -52,7 +53,7 @@ class ChangeDays:
 
 
 def _record_name(path: Path) -> str:
-    return f"{path.parent.name}/{record_stem(path.name) or path.name.partition('.')[0]}"
+    return f"{item_of_folder(path.parent.name)}/{record_stem(path.name) or path.name.partition('.')[0]}"
 
 
 def _days_of_files(folder: Path) -> dict[Path, _Days]:

@@ -225,6 +225,8 @@ def _read_item(section: Section, name: str, categories: tuple[str, ...]) -> Disc
     if not set(name) <= set(_NAME):
         section.report(_("Rename the file, using only lower-case letters, digits and underscores"), "name")
     disclosure = section.section("disclosure")
+    # Only ``folder_names`` uses this key, and only that of the built-in schemas.
+    disclosure.texts("folders")
     parts = {key: load_table_schema(part, {}, title=key) for key, part in section.section("parts").entries()}
     masking = disclosure.section("privacy")
     privacy = {key: masking.choice(key, PRIVACIES) for key in masking.names()}

@@ -103,11 +103,11 @@ RECORDS: dict[str, Wording] = {
         example="content/qingxi/he/village.yaml 第 3 行「code」 | problem=应当是 12 位数字，写在引号里",
     ),
     "item-unknown": Wording(
-        N_("There is no disclosure item “{item}”; the files in this folder were not read"),
+        N_("There is no disclosure item “{name}”; the files in this folder were not read"),
         N_(
-            "Rename the folder to one of the codes listed by cunwu items; for a new item, create schemas/{item}.yaml first"
+            "Rename the folder to one of the codes listed by cunwu items; for a new item, write its schema first"
         ),
-        example="fishpond | item=fishpond",
+        example="fishpond | name=fishpond",
     ),
     "item-must-be-private": Wording(
         N_("“{item}” was not read, because it lists people's names and is not allowed in the public folder"),

@@ -23,9 +23,10 @@ from generator.privacy.allowlist import load_allowances
 from generator.privacy.detectors.detect_personal_data import office_lines
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.scan.leak_scanner import LeakScanner
-from generator.read.folders.find_files import list_files, office_phones
+from generator.read.folders.find_files import office_phones
 from generator.read.folders.source_file import SourceFile
 from generator.read.package_reader import PackageReader
+from generator.read.stems.village_files import list_files
 from generator.read.tables.csv_file import decode_csv
 from generator.render.village.period.table_warnings import public_warnings
 

@@ -51,20 +51,32 @@ def with_address(draft: ParsedTable, sheet: SheetContext) -> ParsedTable:
     if welfare := welfare_scheme(item.scheme_title(draft.slug), item, sheet.context.directory):
         return as_welfare_list(draft, *welfare, sheet)
     name = item.batch_of(draft.slug)
-    if readable := _readable_slug(name.scheme, item):
-        return replace(draft, slug=name._replace(scheme=readable).slug)
-    return draft
+    scheme = _stored_scheme(draft, sheet) or _readable_slug(name.scheme, item)
+    return replace(draft, slug=name._replace(scheme=scheme).slug) if scheme else draft
+
+
+def _stored_scheme(draft: ParsedTable, sheet: SheetContext) -> str:
+    """Return the slug that earlier lists gave a draft's unlisted scheme, or ""."""
+    item = draft.item
+    if not spelt_name(draft.slug):
+        return ""
+    key = scheme_key(item.scheme_title(draft.slug), item.schemes)
+    for slug in sheet.context.stored_slugs(draft.village, item):
+        if scheme_key(item.scheme_title(slug), item.schemes) == key:
+            return item.batch_of(slug).scheme
+    return ""
 
 
 def _readable_slug(scheme: str, item: DisclosureItem) -> str:
-    """Return a plain slug for an encoded scheme with a harmless Latin name; "" for any other scheme."""
+    """Return a plain slug for an encoded scheme with a Latin name; "" for any other scheme."""
     name = spelt_name(scheme)
-    if not name or item.open_schemes is None or not item.open_schemes.is_harmless(name):
+    if not name or item.open_schemes is None:
         return ""
-    slug = name.lower().replace(" ", "-")
+    slug = "-".join(name.lower().replace("'", "").split())
     # The slug must not be read back as another scheme, or its last word as the number of a batch.
     is_faithful = slug not in item.schemes and item.batch_of(slug) == BatchName(slug)
-    return slug if is_slug(slug) and is_faithful else ""
+    shows_more = item.withholds(scheme) and not item.withholds(slug)
+    return slug if is_slug(slug) and is_faithful and not shows_more else ""
 
 
 def summarised_scheme(draft: ParsedTable) -> str:

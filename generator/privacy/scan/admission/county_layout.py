@@ -9,6 +9,7 @@ from functools import cache, cached_property, partial
 from typing import NamedTuple
 
 from generator.core.config.engine_version import LOCK
+from generator.core.config.folder_names import item_of_folder, reserve_item_names
 from generator.core.config.permissions import BANK_MARKS
 from generator.core.config.schema_files import is_schema, item_name
 from generator.core.config.vocabulary import VOCABULARY_PATH
@@ -19,7 +20,7 @@ from generator.core.values.resource import MAPPING_FILE, WORDS
 from generator.privacy.county_context import SETTINGS
 from generator.privacy.scan.admission.built_in_schemas import with_built_in_schemas
 from generator.privacy.scan.admission.schema_file import SchemaFile, lenient_mapping
-from generator.read.folders.stored_files import COMMITMENT_SUFFIX, format_of, record_stem
+from generator.read.folders.stored_files import COMMITMENT_SUFFIX, format_of, is_named_freely, record_stem
 
 SCHEMAS = "schemas/"
 SHEET_FORMATS = ("csv", "tsv", "xlsx", "xlsm", "xlsb", "xltx", "xls", "et", "ods", "fods", "numbers")
@@ -84,6 +85,7 @@ class CountyLayout:
                 self._counties.append(_county(path.removesuffix(SETTINGS), content))
             elif not _VOCABULARY.fullmatch(path) and is_schema(path, files, partial(bytes, content)):
                 self._schemas.setdefault(item_name(path), []).append(SchemaFile(path, files))
+        reserve_item_names(self._schemas)
         # A county in a subfolder comes before the one around it.
         self._counties.sort(key=lambda county: len(county.top), reverse=True)
         # Finding an item's totals searches the text of every schema.
@@ -134,6 +136,7 @@ class CountyLayout:
         *folders, name = path.split("/")
         # A village's files are in township/village/, and the county's own are in _county/.
         village_depth = 1 if folders[:1] == [_COUNTY_FOLDER] else 2
+        folders[village_depth:] = map(item_of_folder, folders[village_depth:])
         item = next((folder for folder in reversed(folders[1:]) if folder in self._schemas), "")
         suffix = format_of(name)
         # An editor's backup of a table, such as list.csv~, is a table too.
@@ -146,7 +149,7 @@ class CountyLayout:
             return Use.OTHER, ""
         if len(folders) == 1 and name == "township.yaml":
             return Use.OTHER, ""
-        if not record_stem(name):
+        if not record_stem(name) and not is_named_freely(path):
             return (Use.OTHER if suffix in _NOTE_FORMATS else Use.UNREAD), item
         is_in_item_folder = folders[village_depth:] == [item]
         if is_in_item_folder and any(suffix in schema.formats for schema in self.versions(item)):

@@ -17,6 +17,7 @@ from generator.desk.web.app_context import AppContext
 from generator.importer.staging.preview_checks import StagedTable, with_staged
 from generator.importer.write.later_tables import BrokenTable, broken_by
 from generator.read.folders.find_files import LEDGER
+from generator.read.folders.stored_files import item_of_path
 
 _NANOSECONDS = 10**9
 
@@ -36,7 +37,7 @@ def months_barred_by(context: AppContext, change: DraftChange) -> Iterator[Broke
 def why_barred(context: AppContext, submission: Submission, village: Village) -> str:
     """Return why a waiting ledger no longer fits the approved months; "" if it still does."""
     snapshot = context.whole_county()
-    if not any(f"/{LEDGER}/" in path for path in submission.paths):
+    if LEDGER not in map(item_of_path, submission.paths):
         return ""
     # A submission was checked when it was handed in. The board lists many, so it checks one again only if
     # a file of the village has been written since.

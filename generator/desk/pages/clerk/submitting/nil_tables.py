@@ -8,6 +8,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from generator.check.calendar.obligations import Obligation, obligations_of
+from generator.core.config.folder_names import item_file
 from generator.core.values.period import Period
 from generator.core.values.village import Village
 from generator.desk.pages.clerk.submitting.build_submission import NOTHING
@@ -53,7 +54,7 @@ def nil_table(village: Village, obligation: Obligation, context: AppContext) -> 
         village=village,
         item=obligation.item.name,
         stem=obligation.period.text,
-        path=path,
+        path=item_file(path),
         content=b"",
         seen="",
         register=NOTHING,

@@ -10,13 +10,17 @@ from __future__ import annotations
 import hashlib
 import os
 from collections.abc import Iterable, Sequence
-from pathlib import Path
+from contextlib import suppress
+from pathlib import Path, PurePosixPath
 
+from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import in_own_folder, item_file, item_folders
 from generator.core.git.file_versions import committed_version
 from generator.core.system.shown_names import mask_digits
 from generator.core.values.item import FORMATS, TABLE_FORMATS
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.resource import BOOK_SLUG
+from generator.read.folders.guest_tables import is_guest
 from generator.read.folders.shown_files import ShownFiles
 from generator.read.folders.source_file import read_bytes
 from generator.read.folders.stored_files import (
@@ -24,22 +28,28 @@ from generator.read.folders.stored_files import (
     book_path,
     canonical_path,
     format_of,
+    is_named_freely,
     name_rank,
     record_key,
+    record_stem,
     short_book_path,
     stored_files,
 )
 
 
 def stored_records(folder: Path, formats: Sequence[str] = TABLE_FORMATS) -> dict[str, Path]:
-    """Return the file of each record in ``folder``, keyed and sorted by canonical name, such as 2026-10."""
+    """Return the file of each record of an item, keyed and sorted by canonical name, such as 2026-10.
+
+    ``folder`` may have any of the item's names.
+    """
     by_stem: dict[str, Path] = {}
-    paths = [path for suffix in formats for path in stored_files(folder, suffix)]
-    books = further_books(folder, [path.name for path in paths])
-    for path in paths:
-        stem = record_key(books.get(path.name, path.name))
-        if stem != path.name and by_stem.setdefault(stem, path) != path:
-            by_stem[stem] = standing_file((by_stem[stem], path), formats[0])
+    for stored_in in item_folders(folder):
+        paths = [path for suffix in formats for path in stored_files(stored_in, suffix)]
+        names = canonical_names(stored_in, [path.name for path in paths])
+        for path in paths:
+            stem = record_key(names.get(path.name, path.name))
+            if stem != path.name and by_stem.setdefault(stem, path) != path:
+                by_stem[stem] = standing_file((by_stem[stem], path), formats[0])
     return dict(sorted(by_stem.items()))
 
 
@@ -49,10 +59,47 @@ def stored_file(folder: Path, stem: str, *formats: str) -> Path:
     ``formats`` are the suffixes that the item accepts. The default is those of a public table.
     """
     formats = formats or TABLE_FORMATS
-    return stored_records(folder, formats).get(stem, folder / f"{stem}.{formats[0]}")
+    return stored_records(folder, formats).get(stem) or item_file(folder / f"{stem}.{formats[0]}")
 
 
-def further_books(folder: Path, names: Sequence[str]) -> dict[str, str]:
+def stored_table(village_folder: Path, item: str, stem: str, config: CountyConfig) -> Path:
+    """Return the path of an item's table, or the path for a new one if it does not exist.
+
+    The table may be in the folder of another item whose schema says that it ``also_holds`` this one.
+    """
+    versions = config.catalogue.versions
+    for item_versions in versions.values():
+        host = item_versions[-1]
+        if host.accepts.also_holds != item:
+            continue
+        path = stored_file(village_folder / host.name, stem)
+        if path.is_file() and is_guest(path.read_bytes(), host, versions[item][-1]):
+            return path
+    formats = versions[item][-1].formats if item in versions else ()
+    return stored_file(village_folder / item, stem, *formats)
+
+
+def canonical_names(folder: Path, names: Sequence[str], read_from: Path | None = None) -> dict[str, str]:
+    """Return the canonical name of those files of an item's ``folder`` whose own names do not give it.
+
+    The commit hook reads copies of the files, which are in ``read_from``.
+    """
+    free = [name for name in names if is_named_freely(f"{folder.name}/{name}")]
+    if not free:
+        return _further_books(folder, names)
+    # Imported late, because most files are named after their period.
+    from generator.read.stems.free_names import free_stems
+
+    stems = free_stems(folder, read_from)
+    dated = {name: _with_stem(name, stems[name]) for name in free if stems.get(name)}
+    return dated | _further_books(folder, [dated.get(name, name) for name in names])
+
+
+def _with_stem(path: str, stem: str) -> str:
+    return PurePosixPath(path).with_stem(stem).as_posix()
+
+
+def _further_books(folder: Path, names: Sequence[str]) -> dict[str, str]:
     """Return the canonical name of each file that is a further book of its period, and not a duplicate.
 
     One file of a period has no slug, as if it were alone. Each other file that is named after another book
@@ -83,9 +130,7 @@ def logged_paths(root: Path, paths: Iterable[str]) -> dict[str, str]:
     """Return the canonical path of each file below ``root``, given all files of the same periods."""
     logged = {path: canonical_path(path) for path in paths}
     folders: dict[str, list[str]] = {
-        path.rpartition("/")[0]: []
-        for path, logged_path in logged.items()
-        if logged_path != path and book_in_name(path)
+        path.rpartition("/")[0]: [] for path in logged if depends_on_folder(path)
     }
     if not folders:
         return logged
@@ -94,15 +139,25 @@ def logged_paths(root: Path, paths: Iterable[str]) -> dict[str, str]:
         if folder in folders:
             folders[folder].append(name)
     for folder, names in folders.items():
-        books = further_books(root / folder, names)
-        logged |= {f"{folder}/{name}": f"{folder}/{book}" for name, book in books.items()}
+        for name, canonical in canonical_names(root / folder, names).items():
+            logged[f"{folder}/{name}"] = in_own_folder(f"{folder}/{canonical}")
     return logged
 
 
+def depends_on_folder(path: str) -> bool:
+    """Return whether a file's canonical path depends on the files beside it."""
+    return bool(book_in_name(path)) or is_named_freely(path)
+
+
 def logged_path(root: Path, path: str) -> str:
-    """Return the canonical path of one file, which depends on its folder if it is named after a book."""
+    """Return the canonical path of one file, even if that ``depends_on_folder``."""
+    if is_named_freely(path):
+        from generator.read.stems.free_names import free_stem
+
+        stem = free_stem(root / path)
+        return in_own_folder(_with_stem(path, stem)) if stem else path
     canonical = canonical_path(path)
-    if canonical == path or not book_in_name(path):
+    if not book_in_name(path):
         return canonical
     book = _book_file(root / path)
     if _is_online(book):
@@ -122,15 +177,19 @@ def spellings_of(root: Path, path: str) -> list[str]:
 
 def _of_period(root: Path, path: str) -> list[str]:
     """Return the files that may have the canonical ``path``, and the other books of their period."""
-    folder, slash, name = path.rpartition("/")
+    folder, _slash, name = path.rpartition("/")
+    village, slash, _item = folder.rpartition("/")
     key = record_key(name)
     keys = (key, key.partition(f"--{BOOK_SLUG}")[0])
-    try:
-        # Use strings rather than Path objects for speed: the first publication calls this for every record.
-        names = os.listdir(root / folder)  # noqa: PTH208
-    except OSError:
-        return []
-    return [f"{folder}{slash}{file_name}" for file_name in names if record_key(file_name) in keys]
+    if not record_stem(name):
+        return [path] if (root / path).exists() else []
+    paths: list[str] = []
+    for stored_in in item_folders(root / folder):
+        with suppress(OSError):
+            # Strings are faster than Path objects, and the first publication calls this for every record.
+            names = os.listdir(stored_in)  # noqa: PTH208
+            paths += (f"{village}{slash}{stored_in.name}/{name}" for name in names)
+    return [path for path in paths if record_key(path.rpartition("/")[2]) in keys or is_named_freely(path)]
 
 
 def logged_file(root: Path, path: str) -> Path | None:
@@ -143,7 +202,9 @@ def path_on_disk(root: Path, path: str) -> str:
     """Convert a canonical ``path`` from the publication log to the actual one, for use in a message."""
     folder, _slash, name = path.rpartition("/")
     file = stored_records(root / folder, FORMATS).get(record_key(name))
-    return f"{folder}/{mask_digits(file.name)}" if file and file.name != name else path
+    if file is None:
+        return path
+    return f"{file.parent.relative_to(root).as_posix()}/{mask_digits(file.name)}"
 
 
 def standing_file(twins: Iterable[Path], usual_format: str = "csv") -> Path:
@@ -177,6 +238,8 @@ def _online_digest(path: Path) -> str:
 
 def _was_published(path: Path) -> bool:
     """Return whether the file holds, or once held, the version that is online."""
+    if is_named_freely(path.as_posix()):
+        return _once_held(path, _online_digest(Path(logged_path(Path(), path.as_posix()))))
     return _once_held(path, _online_digest(_book_file(path)) or _online_digest(path))
 
 

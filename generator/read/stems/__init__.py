@@ -1,0 +1,1 @@
+"""Decides the stem of each file, which may depend on its content, the files beside it and the log."""
