@@ -177,7 +177,8 @@ def _read_line_above(cells: Sequence[str], line: int, top: KeyedRow, head: Table
         raise TextProblem("row-unread", line)
     elif not value or not (field_for(key, head) or key_role(key) or key.lower() in head.unshown):
         has_title = any(role_for(known, head) == "lead" for known in top.cells)
-        key = head.name_of("text" if has_title else "lead") or ""
+        # A line such as "Exported: 2026-08-05" is not a title.
+        key = head.name_of("text" if has_title or value else "lead") or ""
         value = text
     top.cells[key] = f"{top.cells.get(key, '')}\n{value}".strip()
     top.lines.setdefault(key, line)

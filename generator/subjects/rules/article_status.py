@@ -21,10 +21,10 @@ _ENDS_OF_PROSE = tuple(".;,!。；，！")
 
 def status_notes(lines: Sequence[ArticleLine]) -> list[str]:
     """Return the paragraphs of an article that may say that it does not apply."""
-    return [line.text for line in lines[1:] if _may_end_force(line)]
+    return [line.text for line in lines if _may_end_force(line, is_whole_text=len(lines) == 1)]
 
 
-def _may_end_force(line: ArticleLine) -> bool:
+def _may_end_force(line: ArticleLine, *, is_whole_text: bool) -> bool:
     note = read_note(line.text)
     is_point = line.layout._replace(styles=()) != NO_LAYOUT or read_label(line.text) is not None
     if note is None or is_point:
@@ -36,4 +36,4 @@ def _may_end_force(line: ArticleLine) -> bool:
     if key_role(heading) or _REJECTED.find(line.text):
         return True
     # A sentence or a fine is a part of the rule, which is always quoted whole.
-    return not value.endswith(_ENDS_OF_PROSE) and not _YUAN.find(value)
+    return not (is_whole_text or value.endswith(_ENDS_OF_PROSE) or _YUAN.find(value))

@@ -62,6 +62,7 @@ def test_the_writer_s_numbers_are_kept(read):
     "text",
     [
         "Ferry rules\nAdopted: 2026-06-08\nnumber,text\n1,Be kind.\n",
+        "Exported: 2026-08-05\nFerry rules\nadopted,2026-06-08\nnumber,text\n1,Be kind.\n",
         "Title,Ferry rules\nnumber,text\n1,Be kind.\nAdopted,2026-06-08\n",
         "Ferry rules\nnumber,text,adopted\n1,Be kind.,2026-06-08\n",
     ],

@@ -38,6 +38,14 @@ def test_only_rules_without_a_doubtful_status_are_counted_and_quoted(tmp_path, h
     assert may_be_quoted(village, edition) is applies
 
 
+@pytest.mark.parametrize("article", ["{live: no, text: Burn it.}", "{number: 1, status: Lapsed}", "Repealed"])
+def test_a_status_may_precede_or_replace_the_text(tmp_path, article: str):
+    county = SmallCounty(tmp_path)
+    county.put("village_rules/2026.yaml", f"articles:\n  - {article}\n  - Pen your hens.\n")
+
+    assert current_edition(county.book(TODAY)).amended.article_count is None
+
+
 @pytest.mark.parametrize(("status", "is_quoted"), [("", True), ("Lapsed", False)])
 def test_the_home_page_quotes_no_article_that_may_be_repealed(tmp_path, status: str, is_quoted: bool):
     home = page_at(county_with(tmp_path, "status", status).site(TODAY), "")
