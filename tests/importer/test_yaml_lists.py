@@ -50,7 +50,9 @@ def lists_in(report) -> dict[str, list[tuple[str, object]]]:
         "Zhang Jia: 500\nLi Yi: 350\n",
         "- Zhang Jia: 500\n- Li Yi: 350\n",
         "year: 2026\nZhang Jia: 500\nLi Yi: 350\nTotal: 850\n",
+        "Zhang Jia: 500\nLi Yi: 350\nGrand total: 850\n",
         "total: 850\nrecipients:\n  Zhang Jia: 500\n  Li Yi: 350\n",
+        "发放单位: 柳河村\n名单:\n  Zhang Jia: 500\n  Li Yi: 350\n",
         "Zhang Jia: {area_mu: 5, amount: 500}\nLi Yi: {area_mu: 3.5, amount: 350}\n",
     ],
 )
@@ -63,6 +65,7 @@ def test_names_with_amounts_are_a_list(imported, text: str):
     [
         "Subsidy for protecting farmland fertility:\n  - {name: Zhang Jia, amount: 500}\n"
         "Old-age allowance:\n  - {name: Li Yi, amount: 350}\n",
+        "farmland: {Zhang Jia: 500}\nelderly: {Li Yi: 350}\n",
         "耕地地力保护补贴: {Zhang Jia: 500}\n高龄津贴: {Li Yi: 350}\n",
         "schemes:\n  - name: Subsidy for protecting farmland fertility\n"
         "    recipients:\n      - {name: Zhang Jia, amount: 500}\n"
@@ -80,6 +83,8 @@ def test_each_scheme_gets_its_own_list(imported, text: str):
         "Zhang Jia: 500\nLi Yi: 350\ntotal: 900\n",
         "Zhang Jia: 500\nothers: {Li Yi: 350}\n",
         "Zhang Jia: 500\nwang: 350\n",
+        "Zhang Jia: 500\nLi Yi: 350\nBudget: 5000\n",
+        "预算: 5000\n张甲: 500\n李乙: 350\n",
         "paid: {Zhang Jia: 500}\nrejected: {Li Yi: 350}\n",
     ],
 )
@@ -114,3 +119,10 @@ def test_the_manual_s_file_gives_two_lists(imported, manual: str):
 )
 def test_a_person_s_name_does_not_become_a_scheme(imported, text: str):
     assert imported(text).has_errors
+
+
+def test_a_name_above_rows_without_names_gives_no_list(imported):
+    report = imported("Zhang Jia:\n  - {group: 1, amount: 500}\nLi Yi:\n  - {group: 2, amount: 350}\n")
+
+    assert report.has_errors
+    assert report.placed == []

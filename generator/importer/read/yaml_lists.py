@@ -13,17 +13,22 @@ from typing import Any, NamedTuple
 from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.values.item import DisclosureItem
 from generator.core.values.schemes import without_words
+from generator.core.values.surnames import SURNAMES
 from generator.importer.recognise.row_batches import OF_ANY_PERIOD, OF_PAID_PERIOD
 from generator.importer.workbooks.open_file import SHEET_LIMIT
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.amounts import read_amount
+from generator.read.formats.cells.english_dictionary import Usage, usage_of
 from generator.read.formats.cells.grid import Grid, Workbook
 from generator.read.formats.cells.header_names import Vocabulary
+from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.text_file import TextProblem, new_text, read_text_grid
 from generator.read.formats.csv_text import format_csv
 from generator.read.formats.yaml_table import YamlTable, with_one_spelling, yaml_table
 from generator.read.formats.yaml_titles import TitleLine
 from generator.read.grids.titles.scheme_labels import heads_schemes
+
+_TOTAL = MeaningWords("total")
 
 
 class _PaymentList(NamedTuple):
@@ -86,10 +91,11 @@ class _ListFinder:
             for entry in value:
                 yield from self._in_mapping(entry, outer)
         elif self._are_pairs(value):
-            payments = [self._payment(*pair) for entry in value for pair in entry.items()]
-            yield outer._replace(entries=payments)
+            yield outer._replace(entries=self._payments([pair for entry in value for pair in entry.items()]))
+        elif value and not any(map(self._is_person_heading, value[0])) and outer.titles:
+            # The rows name nobody, so a key or a value above them may be a person's name.
+            raise TextProblem("yaml-table")
         elif value:
-            # The rows name their people, so the key above them does not.
             yield outer._replace(entries=value, is_title_doubtful=False)
 
     def has_other_shape(self, table: YamlTable) -> bool:
@@ -109,12 +115,14 @@ class _ListFinder:
         nested = {key: value for key, value in mapping.items() if not isinstance(value, str)}
         texts = {key: value for key, value in mapping.items() if key not in nested}
         labels = [key for key in texts if self._is_label(key) or _is_plain_key(key)]
+        if nested:
+            labels = [key for key in texts if key in labels or read_amount(texts[key]) is None]
         for key in labels:
             if not nested and not self._is_label(key) and any(map(str.isdigit, texts[key])):
                 # Among payments, "wang: 350" may be one of them, and "budget: 5000" may not.
                 raise TextProblem("yaml-table")
         outer = outer._replace(titles=(*outer.titles, *(self._title(key, texts[key]) for key in labels)))
-        payments = [self._payment(key, amount) for key, amount in texts.items() if key not in labels]
+        payments = self._payments([pair for pair in texts.items() if pair[0] not in labels])
         if payments and not nested:
             yield outer._replace(entries=payments)
         elif payments or not nested:
@@ -130,10 +138,11 @@ class _ListFinder:
 
     def _below(self, key: str, outer: _PaymentList) -> _PaymentList:
         """Return the titles of a list whose key tells it from other lists."""
-        if self._is_label(key) or not self._is_scheme(key):
-            return outer._replace(titles=([key], *outer.titles), is_title_doubtful=True)
-        stated = f"Scheme: {key}" if key.isascii() else f"补贴项目：{key}"
-        return outer._replace(titles=([key], [stated], *outer.titles))
+        # A key may be a known scheme's slug, such as "farmland".
+        name = self._item.schemes.get(key) or key.replace("_", " ")
+        if self._is_label(name) or not self._is_scheme(name):
+            return outer._replace(titles=([name], *outer.titles), is_title_doubtful=True)
+        return outer._replace(titles=([name], _scheme_line(name), *outer.titles))
 
     def _is_scheme(self, key: str) -> bool:
         """Return whether a key names a scheme in known words."""
@@ -142,11 +151,20 @@ class _ListFinder:
             return True
         return schemes is not None and schemes.is_harmless(key) and bool(without_words(key, schemes.general))
 
-    def _payment(self, name: str, amount: str) -> dict[str, str]:
-        if self._is_scheme(name):
+    def _payments(self, pairs: Sequence[tuple[str, str]]) -> list[dict[str, str]]:
+        """Return a row for each name with its amount."""
+        names = [name for name, _amount in pairs]
+        if any(map(self._is_scheme, names)):
             # The file lists schemes below each person, and a person's name must not become a scheme's.
             raise TextProblem("yaml-table")
-        return dict(zip(_headings(name), (name, amount), strict=True))
+        if any(_is_unlike_name(name, names) for name in (*names[:1], *names[-1:])):
+            # A figure above or below the payments, such as a budget, must not be published as one of them.
+            raise TextProblem("yaml-table")
+        return [dict(zip(_headings(pair[0]), pair, strict=True)) for pair in pairs]
+
+    def _is_person_heading(self, key: str) -> bool:
+        field = self._vocabulary.field_called(key)
+        return field is not None and field.role == "person"
 
     def _is_one_payment(self, value: object) -> bool:
         """Return whether the value below a key has the cells of a row, so that the key is a person's name."""
@@ -163,11 +181,26 @@ class _ListFinder:
         return bool(self._vocabulary.field_called(key)) or heads_schemes(key, self._item)
 
     def _title(self, key: str, value: str) -> list[str]:
-        field = self._vocabulary.field_called(key)
-        if field and field.role == "person":
+        if self._is_person_heading(key):
             # Beside a list, "name" is the name of the list.
-            return [value]
+            return _scheme_line(value) if self._is_scheme(value) else [value]
         return TitleLine((key,), key.replace("_", " ").capitalize(), value).cells
+
+
+def _scheme_line(name: str) -> list[str]:
+    return [f"Scheme: {name}" if name.isascii() else f"补贴项目：{name}"]
+
+
+def _is_unlike_name(key: str, keys: Sequence[str]) -> bool:
+    """Return whether a key has only ordinary English words, or lacks the surname that most keys have."""
+    if _TOTAL.find(key):
+        # The reader of tables compares a total with the rows.
+        return False
+    if not key.isascii():
+        return key[:1] not in SURNAMES and 2 * sum(other[:1] in SURNAMES for other in keys) >= len(keys)
+    words = key.lower().split()
+    # A short word, such as "he" or "an", may be a syllable of a Chinese name.
+    return all(usage_of(word) is Usage.ORDINARY for word in words) and any(len(word) > 3 for word in words)
 
 
 def _is_flat(mapping: Mapping[str, object]) -> bool:
