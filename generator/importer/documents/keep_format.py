@@ -117,7 +117,7 @@ def _has_other_text(stored: str, name: str, item: DisclosureItem, fields: _Field
     if format_of(name) == "yaml" or (format_of(name) == "csv" and item.layout != "election"):
         typed = typed_document(stored, name, item.schema, item.parts)
         record = full_form(typed, item.schema, item.parts, name).value
-        return known_values(record, item.schema, item.parts) != record
+        return bool(known_values(record, item.schema, item.parts) != record)
     table = split_table(stored) if format_of(name) == "csv" else None
     if table is None:
         return False
