@@ -133,7 +133,8 @@ def _compressed(content: bytes, ending: str, path: str) -> bytes:
 
 
 # Cached, because every site has the same few assets, and they take longer to compress than a whole village.
-_compressed_asset = lru_cache(maxsize=64)(_compressed)
+# Each asset takes two entries, and a cache too small for all of them would never hit.
+_compressed_asset = lru_cache(maxsize=256)(_compressed)
 
 
 def gunzip(packed: bytes, most: int) -> bytes | None:
