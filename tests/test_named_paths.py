@@ -67,6 +67,7 @@ def test_a_change_to_the_reader_the_scan_or_a_template_changes_the_build_s_diges
     digests = set()
     for text in (content, f"{content}\n"):
         written(tmp_path / "generator", name, text)
+        loaded_program.reread_engine_state()
         digests.add(config_digest(tmp_path / "county"))
 
     assert len(digests) == 2

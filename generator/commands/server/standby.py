@@ -12,7 +12,7 @@ from pathlib import Path
 
 from generator.commands.standby import stand_by
 from generator.core.system.lazy_regex import compile_all
-from generator.core.system.loaded_program import engine_state, require_unchanged_program
+from generator.core.system.loaded_program import require_unchanged_program, reread_engine_state
 from generator.core.values.finding import SetupError
 
 # Neither these modules nor any that they import may start a thread or read a county.
@@ -36,12 +36,12 @@ _MODULES = (
 
 def stand_by_for_hooks(name: str) -> None:
     """Return in a new fork for each command that a hook hands over."""
-    require_unchanged_program(engine_state())
+    require_unchanged_program(reread_engine_state())
     libraries = _library_stamps()
 
     def is_current() -> bool:
         try:
-            require_unchanged_program(engine_state())
+            require_unchanged_program(reread_engine_state())
         except SetupError:
             return False
         return _library_stamps() == libraries

@@ -30,10 +30,11 @@ _LIBRARIES = (
 )
 # By folder, the ``modules`` at this process's first build.
 _first_seen: dict[Path, int] = {}
+_last_read: dict[Path, ProgramState] = {}
 
 
 class ProgramState(NamedTuple):
-    """What the stats of the program's files say. There are over a thousand, so a build reads them once."""
+    """What the stats of the program's files say."""
 
     folder: Path
     # A hash of the times and sizes of the Python modules, which only this process can compare.
@@ -50,8 +51,15 @@ class ProgramState(NamedTuple):
 
 
 def engine_state() -> ProgramState:
-    """Return the present state of cunwu's own files."""
-    return program_state(PACKAGE_FOLDER, racy_threshold())
+    """Return the state of cunwu's own files as this process last read it, if those stats were reliable."""
+    state = _last_read.get(PACKAGE_FOLDER)
+    return state if state and state.stats else reread_engine_state()
+
+
+def reread_engine_state() -> ProgramState:
+    """Return the present state of cunwu's own files, which every build needs."""
+    _last_read[PACKAGE_FOLDER] = program_state(PACKAGE_FOLDER, racy_threshold())
+    return _last_read[PACKAGE_FOLDER]
 
 
 def program_state(folder: Path, before: int) -> ProgramState:

@@ -29,7 +29,7 @@ from generator.core.system.cache_database import (
 from generator.core.system.cache_file import write_bytes_atomic
 from generator.core.system.disk_errors import build_disk_errors
 from generator.core.system.file_stats import digest, racy_threshold
-from generator.core.system.loaded_program import ProgramState, engine_state, require_unchanged_program
+from generator.core.system.loaded_program import ProgramState, require_unchanged_program, reread_engine_state
 from generator.core.system.verbose import log_step
 from generator.core.values.finding import SetupError
 from generator.core.values.manifest import NAME as MANIFEST
@@ -108,7 +108,7 @@ def run_build(
     def run_steps() -> BuildReport:
         with build_disk_errors(str(paths.flags)):
             paths.flags.parent.mkdir(parents=True, exist_ok=True)
-        program = engine_state()
+        program = reread_engine_state()
         require_unchanged_program(program)
         with open_database(paths.cache, program) as cache, ExitStack() as stack:
             log_step(_("Reading the settings and the villages' names"))

@@ -15,7 +15,6 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any, TypeVar
 
-from generator import PACKAGE_FOLDER
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.config.engine_version import engine_version
 from generator.core.config.rule_files import built_in_folders
@@ -34,7 +33,7 @@ from generator.core.system.file_stats import (
     racy_threshold,
     tree_stats,
 )
-from generator.core.system.loaded_program import ProgramState, engine_state, program_state
+from generator.core.system.loaded_program import ProgramState, engine_state
 from generator.core.system.shown_names import mask_digits, printable
 from generator.core.values.publication_log import SET_UP_PATHS
 from generator.publish.builder.build_paths import BuildPaths
@@ -89,7 +88,7 @@ def cached_config(
     The cache is bypassed if a file was modified after ``before`` (in nanoseconds), because such a recent
     timestamp could hide a further change. ``program`` is the program's state, if the caller has read it.
     """
-    program = program or program_state(PACKAGE_FOLDER, before)
+    program = program or engine_state()
     key = config_key(root, before, program)
     loaded = _config_in(cache, key)
     if loaded is None:

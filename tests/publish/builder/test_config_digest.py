@@ -33,5 +33,6 @@ def test_a_changed_template_of_the_program_changes_the_digest(tmp_path: Path, mo
     before = config_digest(tmp_path)
 
     (tmp_path / "page.j2").write_text("another", "utf-8")
+    loaded_program.reread_engine_state()
 
     assert config_digest(tmp_path) != before
