@@ -49,8 +49,12 @@ def schemas_among(paths: Iterable[str], read: Callable[[str], bytes]) -> dict[st
 
 def own_schemas(root: Path) -> dict[str, bytes]:
     """Return the schemas and vocabularies that the county at ``root`` has on disk, by path."""
-    files = (file for folder in SCHEMA_FOLDERS for file in (root / folder).glob("*.*") if file.is_file())
-    paths = (file.relative_to(root).as_posix() for file in files)
+    paths = [
+        f"{folder}/{file.name}"
+        for folder in SCHEMA_FOLDERS
+        for file in (root / folder).glob("*.*")
+        if file.is_file()
+    ]
     return schemas_among(paths, lambda path: (root / path).read_bytes())
 
 

@@ -33,10 +33,10 @@ def loose_ref(store: Path, name: str) -> str:
     return os.fsdecode(content.removeprefix(b"ref: ").strip())
 
 
-def file_stamp(path: Path) -> tuple[int, ...]:
+def file_stamp(path: Path | str) -> tuple[int, ...]:
     """Return a value that changes when a file is written or replaced; () where there is none."""
     try:
-        stat = path.stat()
+        stat = os.stat(path)  # noqa: PTH116
     except OSError:
         return ()
     return stat.st_mtime_ns, stat.st_size, stat.st_ino

@@ -236,7 +236,7 @@ class RecordRoots:
 
     def _config_stats(self) -> tuple[int, int]:
         paths = (
-            Path(folder, file)
+            f"{folder}/{file}"
             for name in _CONFIG_FOLDERS
             for folder, _folders, files in os.walk(self.root / name)
             for file in files
