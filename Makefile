@@ -25,6 +25,9 @@ check: ## check the content without building
 # mypy uses one core, so it runs beside pytest; it ends first, and pytest's closing line is the last printed.
 types_and_tests = ($(1)) & types=$$!; $(python) -m pytest --dist worksteal $(2); tests=$$?; wait $$types && exit $$tests
 
+# Python compiles only the modules that the tests load. With this variable set, setup.sh would compile every library.
+test test-system soak: export PYTHONDONTWRITEBYTECODE =
+
 test: ## lint, imports, types, and the first tier of tests, which needs Python, git and sh
 	@sh scripts/setup.sh test
 	.venv/bin/ruff check .

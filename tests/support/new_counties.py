@@ -71,6 +71,8 @@ def _made_whole(name: str, options: tuple[str, ...]) -> Path:
     repository = Repo(root)
     repository.git("add", "--all")
     repository.git("-c", f"core.hooksPath={os.devnull}", "commit", "--quiet", "--amend", "--no-edit")
+    # One pack is copied sooner than a file for every object.
+    repository.git("repack", "-adq")
     return folder
 
 
