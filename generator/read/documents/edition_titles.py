@@ -17,6 +17,10 @@ _REVISED = MeaningWords("revised_text")
 # The names of a village's general rules, such as 村规民约, and of the committee that issues them.
 _GENERAL_NAME = lazy_regex(r"[村乡]规(?:民约)?|(?:[村居]民)?公约|[村居]民委员会|rules")
 _PLACE = lazy_regex(r"^.*(?:村|社区|village)")
+# A place that follows the subject, as in "Ferry rules of Willow Village". 村 stands for the village's name.
+_PLACE_AFTER = lazy_regex(
+    r"\b(?:of|in|for) (?:the )?(?:村(?: village)?|village\b)|(?<=\W)村(?: village)?(?=[\W\d]*$)"
+)
 # Words that only identify an edition: a date, an ordinal, "revised" or "on trial".
 _EDITION = lazy_regex(
     r"第?[\d〇零一二三四五六七八九十]+ ?(?:年度?|[月日次版])|\d{4}|修[订正改][稿本]?|新|版|试行|征求|"
@@ -66,7 +70,8 @@ def subject_in(title: str, village_name: str) -> str:
     """Return a title without its place and edition; "" for the village's general rules."""
     village = simplified(village_name).lower()
     # In 柳河村规民约, the name of the village and the name of the rules share the character 村.
-    rest = _DRAFT.removed_from(simplified(title).lower().replace(village, "村"))
+    rest = simplified(title).lower().replace(village, "村")
+    rest = _DRAFT.removed_from(_PLACE_AFTER.sub("", rest))
     rest = _PLACE.sub("", _GENERAL_NAME.sub("", rest))
     rest = rest.replace(village.removesuffix("村"), "")
     return "".join(filter(str.isalnum, _REVISED.removed_from(_EDITION.sub("", rest))))

@@ -15,6 +15,7 @@ from generator.core.values.answer_rule import AnswerRule
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource, publishable
 from generator.read.documents.edition_titles import mentions_rules
+from generator.read.folders.stored_files import record_stem
 from generator.render.answers.amendments import (
     amended_rules,
     amendment_remarks,
@@ -293,7 +294,9 @@ def _may_replace(other: Resource, resource: Resource) -> bool:
     subject = subject_of(resource)
     if subject_of(other) == subject:
         return False
-    if other.slug == resource.slug:
+    # A file that is named only for its subject, such as ferry.yml, does not choose its slug.
+    are_dated_by_name = record_stem(other.path) and record_stem(resource.path)
+    if are_dated_by_name and other.slug == resource.slug:
         return True
     return not subject and mentions_rules(title_of(other))
 

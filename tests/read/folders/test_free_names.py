@@ -177,9 +177,12 @@ def test_a_shallow_clone_finds_the_stem_of_a_corrected_file():
 def test_a_published_document_keeps_its_stem_and_hides_its_name(county: EnglishCounty):
     county.write(f"{VILLAGE}/rules/code.yaml", CODE)
     county.write(f"{VILLAGE}/rules/zhang-ferry.yaml", FERRY)
+    county.write(f"{VILLAGE}/rules/market.yaml", FERRY.replace("Ferry", "Market").replace("2026", "2025"))
     county.write(f"{VILLAGE}/elections/zhang-main.yaml", MAIN)
     county.write(f"{VILLAGE}/finances/zhang-ledger.csv", LEDGER)
     publish(county)
+    market = (county.root / "site/en/qingshi/village_rules/2025/index.html").read_text("utf-8")
+    assert "Village code" not in market
     (county.root / VILLAGE / "finances/zhang-ledger.csv").unlink()
     county.write(f"{VILLAGE}/finances/zhang-october.csv", LEDGER.replace("3200", "3300"))
     shutil.rmtree(county.root / VILLAGE / "rules")
@@ -191,6 +194,7 @@ def test_a_published_document_keeps_its_stem_and_hides_its_name(county: EnglishC
     assert {path: bool(digest) for path, digest in changes.items()} == {
         "election/2026-09-20.yaml": True,
         "finance/2026-10.csv": True,
+        "village_rules/2025.yaml": False,
         "village_rules/2026.yaml": False,
         "village_rules/2026--2.yaml": True,
     }

@@ -7,6 +7,7 @@ from itertools import permutations
 
 import pytest
 
+from generator.read.documents.edition_titles import subject_in
 from generator.subjects.rules.succession import (
     earliest,
     latest,
@@ -57,6 +58,20 @@ def test_drafts_other_texts_amendments_and_held_back_editions_replace_nothing():
         "2021",
         "2024",
     ]
+
+
+@pytest.mark.parametrize(
+    ("title", "subject"),
+    [
+        ("Ferry rules of Willow Village", "ferry"),
+        ("Ferry rules, Willow Village (2026)", "ferry"),
+        ("Willow Village ferry rules", "ferry"),
+        ("Rules of Willow Village", ""),
+        ("Riverside Township, Willow Village rules", ""),
+    ],
+)
+def test_a_place_in_a_title_does_not_hide_its_subject(title: str, subject: str):
+    assert subject_in(title, "Willow") == subject
 
 
 @pytest.mark.parametrize(
