@@ -100,7 +100,7 @@ def with_commits(
     versions = list(dict.fromkeys((*versions, *renames)))
     outdated.difference_update(renames)
     reviewers = dict.fromkeys(version.trailers.reviewed for version in versions)
-    roles = tuple(dict.fromkeys(version.role for version in versions))
+    roles = tuple(dict.fromkeys(role for version in versions for role in version.role.split("、")))
     current = (version for version in versions if version not in outdated)
     reasons = dict.fromkeys(version.reason for version in current if version.reason)
     return replace(

@@ -1,6 +1,6 @@
 """The remark by which a row states that it is an entry, and not a total, balance or duplicate.
 
-The answer is in the row itself, so it survives sorting, editing and downloading, and needs no new column.
+The answer is in the row itself, so it survives sorting and editing, and needs no new column.
 """
 
 from __future__ import annotations
@@ -28,8 +28,11 @@ def with_mark(remark: str, description: str) -> str:
 
 
 def without_mark(remark: str) -> str:
-    """Return a remark as it was before ``with_mark``."""
-    return remark.removesuffix(_CHINESE).removesuffix(_ENGLISH).rstrip()
+    """Return the words of a remark without the mark, wherever the clerk has put it."""
+    for mark in (_CHINESE, _TRADITIONAL, _ENGLISH):
+        if mark in remark:
+            remark = remark.replace(f" {mark}", "").replace(mark, "").strip()
+    return remark
 
 
 def is_marked(table: Table, row: int) -> bool:

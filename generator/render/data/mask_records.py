@@ -43,6 +43,7 @@ from generator.privacy.stored.digested_masks import (
 )
 from generator.read.formats.decode_text import decode_or_none
 from generator.read.formats.yaml_table import as_csv
+from generator.render.data.shown_words import shown_resource
 
 _MASKED_KINDS = (*NAMED_KINDS, *DETAIL_KINDS, ACCOUNT, CONTACT, LISTED_NAME)
 
@@ -57,11 +58,11 @@ def masked_village(checked_village: CheckedVillage, root: Path) -> CheckedVillag
         line.line: masker.line(line, package.publications_path, is_of_list=line.item in lists)
         for line in package.publications
     }
-    by_path = {resource.path: masker.with_masked_findings(resource) for resource in resources}
+    by_path = {resource.path: shown_resource(masker.with_masked_findings(resource)) for resource in resources}
 
     def shown(obligation: Obligation) -> Obligation:
         resource, line = obligation.resource, obligation.publication
-        if not masker.has_hits and (resource is None or not resource.findings):
+        if not masker.has_hits and (resource is None or by_path[resource.path] is resource):
             return obligation
         corrections = tuple(lines[correction.line] for correction in obligation.corrections)
         return obligation._replace(

@@ -58,6 +58,7 @@ from generator.render.data.lookups.thing_finder import ThingId, Things
 from generator.render.data.mask_records import masked_village
 from generator.render.data.money_sums import MoneySums
 from generator.render.data.public_table import Totals, public_table, totals_of_closed
+from generator.render.data.shown_words import shown_correction
 from generator.subjects.subsidies.batch import scheme_key
 from generator.subjects.subsidies.scheme import Scheme, schemes_of
 
@@ -350,7 +351,7 @@ def corrections_for_readers(
     # The unmasked entries still have the names that were removed, and the register adds further rows.
     names = names_removed_by((*corrections.entries, *combined.entries))
     public = without_removed_names(entries, names, package)
-    return replace(combined, entries=tuple(public), for_auditors=tuple(entries))
+    return replace(combined, entries=tuple(map(shown_correction, public)), for_auditors=tuple(entries))
 
 
 def _without_names(correction: Correction) -> Correction:

@@ -212,9 +212,6 @@ def _document_bytes(resource: Resource, language: str) -> bytes:
     from generator.read.documents.document_yaml import document_text, field_name
 
     fields = {name: cells[0] for name, cells in resource.table.texts.items()}
-    notes = resource.item.schema.name_of("text") or ""
-    if notes in fields:
-        fields[notes] = names_in(language).note(fields[notes])
     for part, table in resource.parts.items():
         for name, cells in table.texts.items():
             fields |= {field_name(part, row, name): cell for row, cell in enumerate(cells)}

@@ -33,8 +33,3 @@ def is_english_only(settings: Settings) -> bool:
 def page_names(schema: TableSchema | None = None) -> Names:
     """Return the names of columns and choices in the language of the page that is being made."""
     return names_in(ENGLISH if is_english_page() else "", schema)
-
-
-def with_page_punctuation(note: str) -> str:
-    """Return a record's note with the punctuation of the page's language."""
-    return page_names().note(note)

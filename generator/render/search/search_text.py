@@ -25,7 +25,6 @@ from generator.render.data.lookups.articles import ShownArticle, read_articles
 from generator.render.data.money_sums import MoneySums
 from generator.render.parts.html_tables import format_cell, format_column
 from generator.render.parts.number_text import day, in_unit, is_implied_by_label
-from generator.render.parts.page_language import with_page_punctuation
 from generator.render.village.period.article_jumps import is_rule_book
 from generator.render.village.period.row_summaries import figure_cells
 from generator.subjects.elections.election_file import read_election
@@ -78,19 +77,18 @@ _ADDED_WORDS = {
 
 
 class IndexWording(NamedTuple):
-    """How an index writes a heading or a standard value, a figure with its unit, and a document's notes."""
+    """How an index writes a heading or a standard value, and a figure with its unit."""
 
     term: Callable[[str], str]
     figure: Callable[[str, str], str]
-    note: Callable[[str], str]
 
 
 def _translated_term(text: str) -> str:
     return translate_message(_ADDED_WORDS[text]) if text in _ADDED_WORDS else translate_term(text)
 
 
-AS_WRITTEN = IndexWording(str, "{} {}".format, str)
-TRANSLATED = IndexWording(_translated_term, in_unit, with_page_punctuation)
+AS_WRITTEN = IndexWording(str, "{} {}".format)
+TRANSLATED = IndexWording(_translated_term, in_unit)
 
 
 def names_officials(field: Field) -> bool:
@@ -330,7 +328,7 @@ def _header_lines(table: Table, wording: IndexWording) -> Iterator[str]:
         if value is None or field.role in ("lead", *_UNINDEXED_ROLES) or names_officials(field):
             continue
         if field.role == "text":
-            yield from (one_line(wording.note(line)) for line in str(value).splitlines() if line.strip())
+            yield from (one_line(line) for line in str(value).splitlines() if line.strip())
         else:
             yield f"{wording.term(field.name)} {_value(field, value)}"
 

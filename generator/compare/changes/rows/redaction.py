@@ -74,6 +74,28 @@ def without_texts(changes: FileChanges, texts: Collection[str]) -> FileChanges:
     return replace(changes, tables=tuple(tables))
 
 
+def with_texts(changes: FileChanges, reword: Callable[[str], str]) -> FileChanges:
+    """Return ``changes`` with ``reword`` applied to each cell, and without the edits that this undoes."""
+
+    def row(old: RowAt) -> RowAt:
+        return replace(old, cells=tuple(map(reword, old.cells)))
+
+    def change(old: RowChange) -> RowChange:
+        cells = (replace(cell, before=reword(cell.before), after=reword(cell.after)) for cell in old.cells)
+        edits = tuple(cell for cell in cells if cell.is_hidden or cell.before != cell.after)
+        return RowChange(row(old.before), row(old.after), edits)
+
+    tables = (
+        replace(
+            table,
+            difference=_map_rows(table.difference, row, change),
+            entered=_map_rows(table.entered, row, change),
+        )
+        for table in changes.tables
+    )
+    return replace(changes, tables=tuple(tables))
+
+
 def _without_cells(changes: FileChanges, hides: Callable[[str], bool], note: str) -> FileChanges:
     def row(old: RowAt) -> RowAt:
         return _hide(old, {index for index, text in enumerate(old.cells) if hides(text)}, note)

@@ -29,7 +29,6 @@ from generator.render.parts.links import ListLink
 from generator.render.parts.number_text import (
     day,
 )
-from generator.render.parts.page_language import with_page_punctuation
 from generator.render.village.disclosure_lines import (
     resource_title,
 )
@@ -102,7 +101,7 @@ def _texts(resource: Resource) -> tuple[str, ...]:
     name = resource.item.schema.name_of("text")
     if name is None or not resource.item.is_document or not len(resource.table):
         return ()
-    return tuple(map(with_page_punctuation, paragraphs(resource.table.column(name)[0] or "")))
+    return paragraphs(resource.table.column(name)[0] or "")
 
 
 def _blocks(village_data: VillageData, resource: Resource) -> Iterator[DocumentBlock]:
