@@ -227,3 +227,21 @@ def test_a_row_of_another_village_is_an_error(county: SmallCounty, heading: str,
     (resource,) = county.book().checked_village.package.resources
 
     assert [finding.place.line for finding in resource.findings if finding.code == "title-village"] == lines
+
+
+def test_the_votes_come_before_the_advice_on_voting(county: SmallCounty):
+    vote(county, *TEAM)
+
+    content = page_at(county.site(), "election/2026-04-18/").content
+
+    assert content.index('class="votes"') < content.index("委托")
+
+
+def test_only_a_further_vote_of_the_same_day_is_numbered(county: SmallCounty):
+    county.put("election/2026-04-18.yaml", PARTLY_DECIDED)
+    county.put("election/2026-04-18--2.yaml", "候选人: [{职务: 监委会主任, 姓名: 丁冬, 得票: 60}]\n")
+
+    main, further = county.book().items["election"]
+
+    assert main.title == main.period_title
+    assert "2" in further.title.removeprefix(further.period_title)

@@ -22,6 +22,11 @@ _COMMON_NAMES = frozenset(
 )
 
 
+def group_name(name: str) -> str:
+    """Return the name of a villagers' group in the current language: Group 1 for 一组, and for a bare 1."""
+    return _("Group {number}").format(number=name) if name.isdecimal() else book_name(name)
+
+
 def book_name(name: str) -> str:
     """Return the name of an owner or an account in the current language: Group 1 for 一组."""
     term = translate_term(name)

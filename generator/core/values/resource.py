@@ -306,7 +306,9 @@ class Resource:
 
     def as_part(self, text: str) -> str:
         """Return ``text``, followed by what distinguishes this file from the others of its period."""
-        if not self.position:
+        # A further vote, such as a committee's, does not make the main election one of a numbered series.
+        is_main_election = self.position == 1 and self.item.layout == "election"
+        if not self.position or is_main_election:
             return text
         name = book_name(self.owner) if self.owner else _("no. {number}").format(number=self.position)
         name = " ".join(map(book_name, self.filing.book_label)) or name

@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 from markupsafe import Markup, escape
 
 from generator.core.language import _, npgettext, translate_term, with_term
-from generator.core.values.book_names import book_name
+from generator.core.values.book_names import book_name, group_name
 from generator.core.values.item import Field, TableSchema
 from generator.core.values.list_people import HEAD
 from generator.core.values.receipt import ROLE
@@ -408,7 +408,9 @@ def _has_choices(field: Field) -> bool:
 
 def _choice(field: Field, word: str) -> str:
     """Return a word from a column's list of choices in the current language."""
-    return book_name(word) if field.role in ("entity", "account", "group") else translate_term(word)
+    if field.role == "group":
+        return group_name(word)
+    return book_name(word) if field.role in ("entity", "account") else translate_term(word)
 
 
 def _yes_or_no(value: bool) -> str:

@@ -19,7 +19,7 @@ from markupsafe import Markup
 from generator.core.language import _, as_sentence, npgettext, translate_term
 from generator.core.language.translate import cached_per_language
 from generator.core.values.batch_name import BatchKind
-from generator.core.values.book_names import book_name
+from generator.core.values.book_names import group_name
 from generator.core.values.list_commitment import NO_UNIT
 from generator.core.values.per_village import per_village
 from generator.core.values.period import Period
@@ -310,7 +310,7 @@ def _column(table: Table, role: str) -> Sequence[Any]:
 
 def _sums(table: Table, role: str) -> list[tuple[str, int, Decimal]]:
     """Return each translated word in the column of ``role``, with its number of rows and their sum."""
-    translate = book_name if role == "group" else translate_term
+    translate = group_name if role == "group" else translate_term
     amounts: dict[str, list[Decimal]] = {}
     for word, paid in _amounts_by_word(table, role).items():
         name = translate(str(word)) if word else _("Not stated")

@@ -9,7 +9,7 @@ from generator.check.arithmetic.balances import RunningBalance, known_flows
 from generator.check.arithmetic.number_rules import Budget
 from generator.check.arithmetic.totals import Total
 from generator.core.language import _, translate_term
-from generator.core.values.book_names import book_name
+from generator.core.values.book_names import book_name, group_name
 from generator.core.values.resource import Resource
 from generator.core.values.table import ZERO, Table
 from generator.render.data.ledger_summary import LedgerSummary, by_category
@@ -66,7 +66,7 @@ def _group_charts(sums: Mapping[str, Decimal]) -> Iterator[BarChart]:
     """Yield what each group was paid as one chart."""
     # A single bar compares nothing, and all masked groups share one. A row without a group may belong to any.
     if len(sums) > 1 and None not in sums:
-        bars = [(book_name(group), total) for group, total in sums.items()]
+        bars = [(group_name(group), total) for group, total in sums.items()]
         chart = bar_chart(_("Totals for each group"), bars, unit=YUAN)
         if chart is not None:
             yield chart

@@ -33,8 +33,8 @@ _PROJECT_ICONS = (
 
 
 def icon_of(category: str) -> str:
-    """Return the name of a category's icon; a county's own category gets that of "others"."""
-    return _ICONS.get(category, "dots")
+    """Return the name of a category's icon; any other entry gets a banknote."""
+    return _ICONS.get(category, "cash")
 
 
 def project_icon(name: str) -> str:
