@@ -91,7 +91,12 @@ def _places(arguments: Sequence[str]) -> list[Path]:
 
 
 def _county_of(arguments: Sequence[str]) -> Path | None:
-    return next(filter(None, map(county_around, _places(arguments))), None)
+    """Return the county whose own folder is named, or else the first one that contains a place."""
+    places = _places(arguments)
+    for named in places[1:]:
+        if county_around(named) == named:
+            return named
+    return next(filter(None, map(county_around, places)), None)
 
 
 def _choose(county: Path | None, arguments: Sequence[str], asked: str) -> LanguageChoice:

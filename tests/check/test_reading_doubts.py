@@ -66,6 +66,17 @@ def test_the_mark_keeps_an_honest_row(code):
     assert errors(OPENING, RENT, *others, f"{doubted}[separate entry]") == []
 
 
+@pytest.mark.parametrize(("category", "is_advised"), [("Pond", False), ("", True)])
+def test_a_category_is_advised_only_for_a_row_without_one(category: str, is_advised: bool):
+    rows = [f"{OPENING},", f"{RENT},Pond", f"2026-10-20,Balance,60001,,,{category}"]
+
+    [ledger] = checked(m10_csv="\n".join([f"{HEAD},category", *rows, ""]))
+
+    [doubt] = ledger.errors
+    assert doubt.code == "row-doubt"
+    assert ("类别" in doubt.hint) == is_advised
+
+
 def test_a_total_does_not_prove_that_a_repeated_row_is_right():
     assert errors(OPENING, RENT, REPAIR, REPAIR, ",Total,8000,6400,") == [("repeated", 5)]
 

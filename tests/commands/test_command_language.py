@@ -39,6 +39,14 @@ def test_the_county_of_root_wins_over_that_of_the_current_folder(tmp_path, monke
     assert not is_english("check", "--root=../chinese")
 
 
+def test_a_county_that_is_named_wins_over_that_of_the_current_folder(tmp_path, monkeypatch):
+    county_with(tmp_path / "english", "language: en")
+    monkeypatch.chdir(county_with(tmp_path / "chinese", ""))
+
+    assert is_english("upgrade", "../english")
+    assert not is_english("import", "../english/site_config/county.yaml")
+
+
 def test_a_server_command_follows_the_repository_that_it_is_given(tmp_path, monkeypatch):
     server = server_of(county_with(tmp_path / "county", "language: en"))
     monkeypatch.chdir(tmp_path)

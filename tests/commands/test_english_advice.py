@@ -31,6 +31,7 @@ def county(tmp_path_factory: pytest.TempPathFactory) -> EnglishCounty:
     county.write(
         f"{VILLAGE}/election/2026-09-21.yaml", ELECTION + "polls: [{Voted: 702, Valid ballots: 690}]\n"
     )
+    county.write(f"{VILLAGE}/现金/2026-09.csv", LEDGER)
     county.write("content_private/qingxi/qingshi/subsidy/2026Q3--farmland.csv", PAYEES)
     return county
 
@@ -45,6 +46,7 @@ def report(county: EnglishCounty) -> str:
     [
         "Lists in content_private/ are ignored",
         "Use the required format (the pattern V-[0-9]{3})",
+        "There is no disclosure item “现金”",
         "item,column,word,standard",
         "finance,category,Roofing,CATEGORY",
         "the record lists 0 as “Female”",

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 from random import Random
 
@@ -129,11 +130,22 @@ def test_the_printed_line_of_words_csv_maps_an_unmapped_word(county: NewCounty):
     report = staged(county)
     assert "还没有归类的叫法：塘口钱。" in report
     assert "进账里有 500 元还分不清是不是收入；其余记作收入的有 8,000 元" in report
-    (line,) = [line.strip() for line in report.splitlines() if line.endswith("算哪一类")]
+    (line,) = re.findall("「(finance,[^」]*算哪一类)」", report)
 
     county.write(f"{VILLAGE}/words.csv", f"项目,列,写法,算作\n{line.replace('算哪一类', '发包收入')}\n")
 
     assert "塘口钱" not in staged(county)
+
+
+def test_a_commit_prints_one_line_for_each_record_and_one_for_all_unmapped_words(county: NewCounty):
+    for day in range(1, 7):
+        county.write(f"{VILLAGE}/election/2026-08-0{day}.csv", TALLY)
+    county.write(AUGUST, OWN_WORDS + "2026-08-10,收钱,山场钱,70,\n")
+
+    lines = staged(county).splitlines()
+
+    assert sum(line.startswith("柳树村") for line in lines) == 7
+    assert sum("words.csv" in line or "山场钱" in line for line in lines) == 1
 
 
 def test_a_commit_of_words_alone_reads_back_the_ledgers_that_use_them(county: NewCounty):

@@ -13,7 +13,8 @@ import pytest
 from generator.core.config.translations import load_language
 from generator.core.language import use_language
 from generator.core.language.counts import finding_counts
-from generator.core.values.book_names import book_name
+from generator.core.language.translate import translate_fact
+from generator.core.values.book_names import book_name, group_name
 from generator.core.values.period import Period
 from generator.publish.serving_rules import temporary_pages_pattern
 from generator.render.answers.declared.blank_clauses import beside_figure
@@ -164,3 +165,12 @@ def test_a_chart_names_its_periods_as_far_as_there_is_room(kind, columns: int, t
 )
 def test_a_books_name_is_translated_unless_it_is_the_villages_own(name: str, printed: str):
     assert book_name(name) == printed
+
+
+def test_a_group_that_is_only_a_number_is_called_a_group():
+    assert [group_name(name) for name in ("1", "二组", "East")] == ["Group 1", "Group 2", "East"]
+
+
+def test_a_finding_translates_a_term_but_never_a_path():
+    assert translate_fact("item", "财务") == "Money"
+    assert translate_fact("folder", "财务") == "财务"

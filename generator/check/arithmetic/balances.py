@@ -23,7 +23,7 @@ from generator.check.options import (
     Text,
     column_with_role,
 )
-from generator.core.language import N_, _
+from generator.core.language import N_, _, join_list, with_term
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem
 from generator.core.values.per_village import per_village
@@ -209,7 +209,7 @@ def _require_amounts(item: DisclosureItem, roles: Sequence[str]) -> None:
     """Raise OptionError unless each of ``roles`` has a number column, and all stated units agree."""
     columns = [column_with_role(item.schema, role, is_number=True) for role in roles]
     if len({column.unit for column in columns} - {""}) > 1:
-        stated = "、".join(f"{column.name}（{column.unit}）" for column in columns if column.unit)
+        stated = join_list(with_term(column.name, column.unit) for column in columns if column.unit)
         raise OptionError(
             _("These columns are added and subtracted, so their unit must be the same: {columns}").format(
                 columns=stated

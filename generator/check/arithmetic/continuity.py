@@ -32,7 +32,7 @@ from generator.check.check import Check
 from generator.check.check_context import CheckedRows
 from generator.check.figures import money, series_prefix, series_title
 from generator.check.options import Columns, NumberColumn, OptionError
-from generator.core.language import N_, _, translate_term
+from generator.core.language import N_, _, join_list, translate_term
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import CADENCE_KINDS, DisclosureItem
 from generator.core.values.period import Period
@@ -91,7 +91,7 @@ class Continuity(Check):
         if balance is None:
             raise OptionError(
                 _("Must be used together with one of {names}").format(
-                    names=f"{RunningBalance.name}、{PeriodBalance.name}"
+                    names=join_list((RunningBalance.name, PeriodBalance.name))
                 )
             )
         if self.by != balance.by:

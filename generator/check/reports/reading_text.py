@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import islice
 
 from generator.check.reports.finding_text import finding_lines
 from generator.core.language import N_, _, join_texts, ngettext, side_by_side, with_title
 from generator.core.language.report_lines import one_line
-from generator.core.values.reading import MOST_WORDS, Reading, unmapped_sentence
+from generator.core.values.reading import Reading, UnmappedWord, unmapped_sentence
 from generator.core.values.resource import WORDS
 from generator.read.folders.stored_files import record_key
 
@@ -16,14 +15,16 @@ MOST_READINGS = 5
 _MOST_WARNINGS_ALIKE = 3
 
 
-def readings_report(readings: Sequence[Reading], *, unread: int = 0) -> Iterator[str]:
-    """Yield the first few readings, then count the others together with the ``unread`` records.
+def readings_report(
+    readings: Sequence[Reading], *, unread: int = 0, most: int = MOST_READINGS
+) -> Iterator[str]:
+    """Yield the first ``most`` readings, then count the others together with the ``unread`` records.
 
     The files of one item and period, such as a month's books, count as one.
 
     The warnings of every reading are printed, because a warning may be the only sign that text is left out.
     """
-    first = list(dict.fromkeys(map(_period_of, readings)))[:MOST_READINGS]
+    first = list(dict.fromkeys(map(_period_of, readings)))[:most]
     given_hints: set[str] = set()
     others = []
     for reading in readings:
@@ -80,24 +81,19 @@ def _some_titles(titles: Sequence[str]) -> str:
 
 
 def _unmapped_lines(readings: Sequence[Reading]) -> Iterator[str]:
-    """Yield the unmapped categories, and the lines to add to each village's words.csv."""
-    lines_by_file: dict[str, dict[str, str]] = {}
+    """Yield one line for each village with unmapped categories, which shows how to map the first of them."""
+    by_file: dict[str, list[UnmappedWord]] = {}
     for reading in readings:
         village_folder = reading.path.rsplit("/", 2)[0]
-        for word, line in reading.unmapped_words:
-            lines_by_file.setdefault(f"{village_folder}/{WORDS}", {})[word] = line
-    if not lines_by_file:
-        return
-    words = list(dict.fromkeys(word for lines in lines_by_file.values() for word in lines))
-    advice = _(
-        "To map them, add these lines to the village's words.csv (header: "
-        "“item,column,word,standard”), each with a standard category at its end:"
-    )
-    yield side_by_side(unmapped_sentence(words), advice)
-    for file, lines in lines_by_file.items():
-        yield "  " + file
-        for line in islice(lines.values(), MOST_WORDS):
-            yield "    " + one_line(line)
+        for unmapped in reading.unmapped_words:
+            by_file.setdefault(f"{village_folder}/{WORDS}", []).append(unmapped)
+    for file, unmapped_words in by_file.items():
+        words = list(dict.fromkeys(unmapped.word for unmapped in unmapped_words))
+        advice = _(
+            "To map one, add a line such as “{line}” to {file} (header: "
+            "“item,column,word,standard”), with a standard category at its end"
+        ).format(line=unmapped_words[0].line, file=file)
+        yield one_line(side_by_side(unmapped_sentence(words), advice))
 
 
 def _warning_lines(reading: Reading, given_hints: set[str]) -> Iterator[str]:

@@ -44,7 +44,7 @@ def staged_readings(paths: Sequence[Path], staged: StagedCheck, config: CountyCo
     folders = {checked.package.village.folder for checked in staged.villages}
     records = (parse_record_path(name, config) for name in names)
     unread = sum(1 for record in records if record.item and record.village not in folders)
-    return list(readings_report(readings, unread=unread))
+    return list(readings_report(readings, unread=unread, most=len(readings)))
 
 
 def _has_advice(reading: Reading) -> bool:

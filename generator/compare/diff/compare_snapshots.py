@@ -35,6 +35,7 @@ from generator.core.system.relative_paths import is_below
 from generator.core.values.village import Village
 from generator.read.folders.stored_files import book_key, record_key
 from generator.read.record_path import RecordPath, parse_record_path
+from generator.subjects.rules.edition import RULES
 
 _LARGEST = 5
 
@@ -72,8 +73,10 @@ class FileDiff:
     @property
     def lists_rows(self) -> bool:
         """Return whether reports print the rows. A deleted file that is not a record may be a stray list."""
-        is_deleted_record = self.kind == FileChangeKind.REMOVED and self.subject.item is not None
-        return is_deleted_record or self.kind == FileChangeKind.CHANGED
+        if self.kind == FileChangeKind.ADDED:
+            # Sums describe any other new record, but only their words describe new or amended rules.
+            return self.subject.name == RULES
+        return self.kind == FileChangeKind.CHANGED or self.subject.item is not None
 
     @property
     def moves(self) -> Iterator[AmountChange]:

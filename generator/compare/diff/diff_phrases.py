@@ -20,6 +20,7 @@ from generator.core.language import (
     translate_again,
     translate_term,
 )
+from generator.core.language.narrow_marks import with_narrow_marks
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.book_names import book_name
 from generator.core.values.item import TableSchema
@@ -44,9 +45,14 @@ def signed(value: Decimal, unit: str, in_unit: UnitFormat = unit_after) -> str:
     return in_unit(number, unit).strip()
 
 
+def quoted_cell(text: str) -> str:
+    """Return a cell as a report quotes it, with English punctuation between English words."""
+    return glossed(with_narrow_marks(text))
+
+
 def named_cell(column: str, text: str) -> str:
     """Return "column value". The column's name is translated in the singular, even if it is also a unit."""
-    return f"{translate_term(column, '1')} {glossed(text)}"
+    return f"{translate_term(column, '1')} {quoted_cell(text)}"
 
 
 def row_label(row: RowAt, difference: TableDiff, schema: TableSchema) -> str:
@@ -71,10 +77,12 @@ def row_label(row: RowAt, difference: TableDiff, schema: TableSchema) -> str:
 def cell_text(cell: CellChange) -> str:
     """Return one cell as old → new, with a placeholder for an empty value."""
     nothing = _("(empty)")
+    is_of_punctuation = with_narrow_marks(cell.before) == with_narrow_marks(cell.after)
+    quote = glossed if is_of_punctuation else quoted_cell
     return _("{column} {before} → {after}").format(
         column=translate_term(cell.column),
-        before=glossed(cell.before) or nothing,
-        after=glossed(cell.after) or nothing,
+        before=quote(cell.before) or nothing,
+        after=quote(cell.after) or nothing,
     )
 
 

@@ -16,6 +16,7 @@ from generator.compare.diff.diff_phrases import (
     effect_text,
     filled_cells,
     moves_text,
+    quoted_cell,
     refusal_text,
     renumbered_lines,
     row_label,
@@ -24,7 +25,6 @@ from generator.compare.diff.diff_phrases import (
 from generator.compare.diff.meaning_phrases import meaning_lines
 from generator.core.language import (
     _,
-    glossed,
     join_clauses,
     join_list,
     join_statements,
@@ -162,7 +162,7 @@ def edited_row_lines(table: TableChange) -> Iterator[str]:
         if table.is_of_fields:
             # Such a row is a field's name and its value. The count "1" selects the singular of the name.
             label = translate_term(row.cells[0], "1")
-            values = " → ".join(map(glossed, (*(cell.before for cell in cells), row.cells[-1])))
+            values = " → ".join(map(quoted_cell, (*(cell.before for cell in cells), row.cells[-1])))
         else:
             label = row_label(row, table.difference, table.schema)
             values = join_statements(map(cell_text, cells)) or filled_cells(row, table.difference)

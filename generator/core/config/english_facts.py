@@ -13,7 +13,7 @@ from generator.core.language.translate import current_language
 
 _COLUMN_PLACEHOLDERS = ("column", "columns")
 # The placeholders that quote a file, so that the reader can find the text there.
-_QUOTING_PLACEHOLDERS = ("value", "text", "typed", "heading", "word", "about", "sheet", "file", "path")
+_QUOTING_PLACEHOLDERS = ("value", "text", "typed", "heading", "word", "about", "sheet")
 
 
 def english_fact(placeholder: str, text: str) -> str:

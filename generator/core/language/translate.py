@@ -46,6 +46,8 @@ _reader_language: ContextVar[Language | None] = ContextVar("reader_language")
 _TERM_FACTS = frozenset({"term", "item", "unit", "basis", "round", "less", "more", "target", "what"})
 # The placeholders that hold a column or a choice, which a file may have to spell in Chinese.
 _SPELT_FACTS = frozenset({"column", "columns", "known", "allowed", "category", "likely", "stage"})
+# The placeholders that hold the name of a file or folder, which the reader must be able to find on the disk.
+_PATH_FACTS = frozenset({"file", "files", "folder", "path", "paths"})
 # What ends a sentence or a clause in Chinese, and in languages that put a space after it.
 _WIDE_STOPS = ("。", "？", "！", "；", "：", "，")
 _NARROW_STOPS = (".", "?", "!", ";", ":", ",")
@@ -454,10 +456,17 @@ def translate_again(fact: object) -> object:
     return _reworded(fact, guesses_terms=True)
 
 
-def translate_columns(names: object) -> object:
+def translate_fact(placeholder: str, fact: object) -> object:
+    """Translate the value of a finding's placeholder. A path is never translated."""
+    if placeholder in ("column", "columns"):
+        return _translate_columns(fact)
+    return _reworded_fact(placeholder, fact, guesses_terms=True)
+
+
+def _translate_columns(names: object) -> object:
     """Translate one or several column names as terms, even if a message has the same Chinese text."""
     if isinstance(names, JoinedMessage):
-        return translate_message(names.mark).join(str(translate_columns(part)) for part in names.parts)
+        return translate_message(names.mark).join(str(_translate_columns(part)) for part in names.parts)
     if isinstance(names, str) and (term := translate_term(str(names))) != names:
         return translate_again(names) if isinstance(names, SubstitutedMessage) else term
     return translate_again(names)
@@ -470,13 +479,19 @@ def _is_known_term(text: str) -> bool:
 
 def _spelt(message: str, placeholder: str, text: str) -> str:
     """Return the value of a message's placeholder, with columns and choices as the reader must write them."""
-    if placeholder in _TERM_FACTS:
+    if placeholder in _TERM_FACTS or placeholder in _PATH_FACTS:
         return text
     language = _language.get()
     if language is not None and language.name_fact is not None:
         return _named(language.name_fact, placeholder, text)
     # A message with an option quotes a command to be copied, so its values get no glosses.
     return glossed(text) if placeholder in _SPELT_FACTS and "--" not in message else text
+
+
+def _reworded_fact(placeholder: str, fact: object, *, guesses_terms: bool) -> object:
+    if placeholder in _PATH_FACTS and type(fact) is str:
+        return fact
+    return _reworded(fact, guesses_terms=guesses_terms or placeholder in _TERM_FACTS)
 
 
 def _reworded(fact: object, *, guesses_terms: bool) -> object:
@@ -492,7 +507,7 @@ def _reworded(fact: object, *, guesses_terms: bool) -> object:
         facts = {}
         for name, value in fact.facts.items():
             shown = _spelt(fact.message, name, value) if isinstance(value, str) else value
-            facts[name] = _reworded(shown, guesses_terms=guesses_terms or name in _TERM_FACTS)
+            facts[name] = _reworded_fact(name, shown, guesses_terms=guesses_terms)
         number = getattr(fact.message, "number", None)
         message = str(fact.message)
         template = translate_message(message) if number is None else translate_counted(message, number)

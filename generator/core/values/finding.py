@@ -12,12 +12,11 @@ from generator.core.language import (
     WordedError,
     _,
     join_clauses,
-    translate_again,
     translate_message,
     with_hint,
     with_label,
 )
-from generator.core.language.translate import desk_term, translate_columns, translated_as
+from generator.core.language.translate import desk_term, translate_fact, translated_as
 
 
 class Severity(StrEnum):
@@ -87,10 +86,7 @@ class Finding:
         wording = WORDING.get(self.code)
         if wording is None or not self.facts:
             return translate_message(self.message), translate_message(self.hint)
-        facts = {name: translate_again(fact) for name, fact in self.facts.items()}
-        facts |= {
-            name: translate_columns(self.facts[name]) for name in ("column", "columns") if name in facts
-        }
+        facts = {name: translate_fact(name, fact) for name, fact in self.facts.items()}
         return wording.message_for(facts).format_map(facts), _hint(wording.hint, facts)
 
     @property

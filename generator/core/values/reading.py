@@ -8,7 +8,7 @@ from typing import NamedTuple
 from generator.core.language import N_, _, join_texts
 from generator.core.values.finding import Finding
 
-MOST_WORDS = 10
+_MOST_WORDS = 10
 
 
 class UnmappedWord(NamedTuple):
@@ -63,8 +63,8 @@ def unmapped_sentence(words: Sequence[str]) -> str:
     """Return a sentence that names the first few of the unmapped ``words``; "" if there are none."""
     if not words:
         return ""
-    names = list(words[:MOST_WORDS])
-    if rest := words[MOST_WORDS:]:
+    names = list(words[:_MOST_WORDS])
+    if rest := words[_MOST_WORDS:]:
         names.append(_("and {count} more").format(count=len(rest)))
     return _(
         "These categories have not been mapped: {words}. "

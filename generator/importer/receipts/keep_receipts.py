@@ -12,6 +12,7 @@ from decimal import Decimal
 
 from generator.compare.changes.rows.text_table import normalise_number
 from generator.core.config.county_config import CountyConfig
+from generator.core.language import join_list
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import TableSchema
 from generator.core.values.receipt import ROLE
@@ -69,10 +70,10 @@ def with_kept_receipts(draft: ParsedTable, config: CountyConfig) -> tuple[Parsed
         # The number of identical payments has changed, so the receipt may now be on the wrong one.
         if draft.item.is_ledger and carried.get(receipts) and 0 < was[paid] != now[paid]:
             moved.append(
-                _finding(draft, config, "sheet-receipts-alike", key="、".join(key_of(schema, cells)))
+                _finding(draft, config, "sheet-receipts-alike", key=join_list(key_of(schema, cells)))
             )
     lost = [key for key, row in old.items() if receipts in columns and row[names.index(receipts)]]
-    gone = [_finding(draft, config, "sheet-receipts-gone", key="、".join(key)) for key in lost]
+    gone = [_finding(draft, config, "sheet-receipts-gone", key=join_list(key)) for key in lost]
     return replace(draft, records=tuple(records)), [*moved, *gone]
 
 

@@ -122,6 +122,6 @@ def _apply_changes(cell: str, changes: Sequence[ReceiptChange]) -> list[Receipt]
 
 def moved_finding(draft: ParsedTable, record: Record, column: str, changed: Sequence[str]) -> CellFinding:
     """Return the finding that a row has receipts in ``column`` although its ``changed`` columns differ."""
-    message_args = {"key": "、".join(key_of(draft.item.schema, record.cells)), "columns": "、".join(changed)}
+    message_args = {"key": join_list(key_of(draft.item.schema, record.cells)), "columns": join_list(changed)}
     finding = Finding.of("sheet-receipts-moved", Place("", record.row + 1, column), **message_args)
     return CellFinding(finding, record.sheet or draft.sheet, cell_name(record.row, None), record.file)

@@ -168,7 +168,10 @@ def report_lines(report: ImportReport, *, is_dry: bool, is_brief: bool = False) 
     yield from _file_lines(report, findings, is_brief=is_brief)
     for imported in report.placed:
         draft = imported.draft
-        title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
+        subject = translate_term(draft.item.title)
+        if draft.slug and draft.item.schemes:
+            subject = draft.item.batch_title(draft.slug)
+        title = join_texts(" ", (draft.village.name, subject, draft.period.title))
         text = _state_line(
             imported.state, is_dry=is_dry, path=imported.target.display_path, rows=len(draft.records)
         )
@@ -393,7 +396,10 @@ def following_lines(report: ImportReport, *, is_dry: bool) -> Iterator[str]:
                 _changed_row_count(table),
             )
         draft = table.draft
-        title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
+        subject = translate_term(draft.item.title)
+        if draft.slug and draft.item.schemes:
+            subject = draft.item.batch_title(draft.slug)
+        title = join_texts(" ", (draft.village.name, subject, draft.period.title))
         text = text.format(path=table.target.display_path, rows=_changed_row_count(table))
         yield with_title(title, text)
         if table.is_registered:

@@ -115,14 +115,15 @@ def _sync(root: Path, address: str, console: Console, scan: ScanCommits, prompts
     if lacks_backup(server_output.splitlines()):
         unsynced.append(
             _(
-                "Pushed, but the server's backup failed, so purged content may still be in earlier backups: "
+                "The remote is up to date, but the server's backup failed, "
+                "so purged content may still be in earlier backups: "
                 "ask the administrator to run cunwu doctor"
             )
         )
     if PUBLISHING_HOOK in server_output:
         unsynced.append(
             _(
-                "Pushed, but the server's hook did not run and nothing was published: "
+                "The remote is up to date, but the server's hook did not run and nothing was published: "
                 "ask the administrator to run cunwu doctor"
             )
         )
@@ -138,7 +139,7 @@ def _sync(root: Path, address: str, console: Console, scan: ScanCommits, prompts
         if is_request:
             console.say(proof.message)
         else:
-            console.say(_("The committed public records were sent; see above for what is left to do"))
+            console.say(_("The committed public records are on the remote; see above for what is left to do"))
         return False
     if proof.has_failed:
         console.warn(proof.message)
@@ -169,7 +170,7 @@ def fetch_receipts(root: Path, address: str, console: Console, *, repairs: bool)
 
 def _request_sent(branch: str, main: str) -> PublicationProof:
     text = _(
-        "The committed public records were sent to the branch {branch} "
+        "The committed public records are on the branch {branch} "
         "and are published once it is merged into {main}: on a code host, open a pull request for it"
     )
     return PublicationProof(

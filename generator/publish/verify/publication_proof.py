@@ -66,11 +66,11 @@ def publication_proof(
             "on your own server, run cunwu doctor"
         )
     if outcome is Outcome.UNLOGGED:
-        message = _("Pushed and published, but the server has not committed the publication log. {advice}")
+        message = _("Published, but the server has not committed the publication log. {advice}")
         return PublicationProof(message.format(advice=advice), has_failed=True)
     target = _local_target(address)
     if target and entries and _lacks_site(Path(target)):
-        message = _("Pushed, but there is no site in {folder}. {advice}")
+        message = _("The remote is up to date, but there is no site in {folder}. {advice}")
         return PublicationProof(message.format(folder=target, advice=advice), has_failed=True)
     shown = _logged_aspects(entries)
     stopped = sorted(path for path, aspects in shown.items() if WAITS in aspects)
@@ -79,40 +79,43 @@ def publication_proof(
     if not is_waiting and _is_rolled_back(entries, unlogged):
         return PublicationProof(
             _(
-                "Pushed, but an administrator has rolled the site back, "
+                "The remote is up to date, but an administrator has rolled the site back, "
                 "so it does not reflect the current repository"
             )
         )
     if unlogged:
-        message = _("Pushed, but these files are not published yet ({count} in all): {paths}. {advice}")
+        message = _(
+            "The remote is up to date, but these files are not published yet "
+            "({count} in all): {paths}. {advice}"
+        )
         return PublicationProof(message.format(advice=advice, **_count_and_paths(root, unlogged)), is_server)
     if is_waiting:
         message = _(
-            "Pushed, but publication could not be confirmed: "
+            "The remote is up to date, but publication could not be confirmed: "
             "the remote did not report it, and the publication log has no new entry. {advice}"
         )
         return PublicationProof(message.format(advice=advice), is_server)
     if git_output(root, "config", _KEPT) == str(len(entries)):
         message = _(
-            "Pushed, but the server's last report says that some pages were not updated "
+            "The remote is up to date, but the server's last report says that some pages were not updated "
             "because of an error. {advice}"
         )
         return PublicationProof(message.format(advice=advice), has_failed=True)
     if not _is_config_published(root):
         message = _(
-            "Pushed, and all records are published, "
+            "All records are published, "
             "but it could not be confirmed that the site uses the settings that changed since then. {advice}"
         )
         return PublicationProof(message.format(advice=advice))
     if stopped:
         message = _(
-            "Pushed, but the changes to {count} of the records have errors, "
+            "The remote is up to date, but the changes to {count} of the records have errors, "
             "so the site keeps their published versions: {paths}. Run cunwu check"
         )
         return PublicationProof(message.format(**_count_and_paths(root, stopped)))
     if hidden := sorted(path for path, aspects in shown.items() if aspects.get("state") in _HIDDEN):
         message = _(
-            "Pushed and published, but errors or missing lists keep {count} of the records off the site: "
+            "Published, but errors or missing lists keep {count} of the records off the site: "
             "{paths}. Run cunwu check"
         )
         return PublicationProof(message.format(**_count_and_paths(root, hidden)))

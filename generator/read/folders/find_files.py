@@ -362,7 +362,7 @@ def _unknown_item(folder: Path, config: CountyConfig) -> Finding:
     """Return the finding for a folder that is not an item's, with the nearest name if one is close."""
     from difflib import get_close_matches
 
-    finding = Finding.of("item-unknown", Place(config.display_path(folder)), name=mask_digits(folder.name))
+    finding = Finding.of("item-unknown", Place(config.display_path(folder)), folder=mask_digits(folder.name))
     typed = folder.name.lower()
     names = config.catalogue.versions
     longer = [name for name in names if typed in name.split("_")]

@@ -6,7 +6,7 @@ to edit the file instead.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 
@@ -140,11 +140,13 @@ def _worded(reading: TableReading, asked: CellFinding, records: Sequence[Record]
             "total-wrong", place, gap=gap, stated=format(stated, form), computed=format(computed, form)
         )
     if finding.code == "sheet-row-doubt" and (cell := parse_cell_name(asked.cell)):
+        cells = _ledger_cells_at(reading, cell, records)
         return row_doubt(
             place,
             str(facts["what"]),
             ANSWERS[str(facts["answer"])],
-            sides=_sides_at(reading, cell, records),
+            sides=filled_sides(cells, reading.schema) if cells else 0,
+            has_category=bool(cells.get(reading.schema.name_of("category") or "")),
             is_mapped=bool(reading.answers.confirmed.headings),
             offer=facts.get("first_hint", ""),
         )
@@ -185,13 +187,15 @@ def _has_amount(reading: TableReading, place: Place) -> bool:
     return any(column.field.unit and figure_in(cells[column.index]) for column in columns)
 
 
-def _sides_at(reading: TableReading, cell: tuple[int, int], records: Sequence[Record]) -> int:
-    """Return the ``filled_sides`` of the row at ``cell``, or 0 if the table is not a ledger."""
+def _ledger_cells_at(
+    reading: TableReading, cell: tuple[int, int], records: Sequence[Record]
+) -> Mapping[str, str]:
+    """Return the cells of the row at ``cell``; none if the table is not a ledger."""
     row, column = cell
     block_number = next(
         (number for number, block in enumerate(reading.plan.blocks) if column <= block.last), 0
     )
     record = next((record for record in records if (record.row, record.block) == (row, block_number)), None)
     if record is None or not ledger_sides(reading.schema):
-        return 0
-    return filled_sides(record.cells, reading.schema)
+        return {}
+    return record.cells

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from random import Random
 
 import pytest
 
 from generator.compare.changes.snapshots import Snapshot
 from generator.compare.diff.compare_snapshots import SnapshotDiff, compare_states
+from generator.compare.diff.diff_text import comparison_lines
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.values.village import Village
 from tests.support.chinese_sample import chinese_sample
+from tests.support.privacy.generators import mobile
 
 VILLAGE = Village("xi", "西村", "999901201000", "village", "dong", "dong/xi")
 FOLDER = "content/dong/xi/finance"
@@ -83,3 +86,19 @@ def test_an_entry_that_moves_to_another_book_changes_no_money_column(
 
     assert comparison.money == {}
     assert comparison.amount == 3200
+
+
+def test_new_rules_are_quoted_and_a_new_ledger_is_only_summed_up(config: CountyConfig):
+    rules = "通过日期: 2026-10-01\n条款: [渡船限载十人。, 船工张某手机 {number}。]\n"
+    number = mobile(Random(1))
+    texts = {
+        "content/dong/xi/village_rules/2026.yaml": rules.format(number=number),
+        f"{FOLDER}/2026-10.csv": HEAD + BANK,
+    }
+    after = Snapshot("", texts, {path: text.encode() for path, text in texts.items()}.get)
+
+    report = "\n".join(comparison_lines(compare_states(snapshot({}), after, config, {}, villages=[VILLAGE])))
+
+    assert "渡船限载十人。" in report
+    assert number not in report
+    assert "鱼塘租金" not in report

@@ -100,7 +100,9 @@ def _rule(name: str, section: Section, item: DisclosureItem) -> AnswerRule:
             for placeholder, operation in _placeholders(section, "asked", text):
                 if placeholder not in _LEDGER_PLACEHOLDERS or operation:
                     problem = _("Only these are allowed: {allowed}")
-                    section.fail(problem.format(allowed="{when}、{category}、{entity}"), "asked")
+                    section.fail(
+                        problem.format(allowed=join_list(("{when}", "{category}", "{entity}"))), "asked"
+                    )
         section.close()
         return AnswerRule(name, "", asked)
     first = _sentence(section, item, _choice(section, item))
@@ -139,7 +141,10 @@ def _rule(name: str, section: Section, item: DisclosureItem) -> AnswerRule:
 def _sentence(section: Section, item: DisclosureItem, rows: RowChoice) -> Sentence:
     none = section.text("none", "")
     if any(name not in (SPAN, TITLE, YEAR) or form for name, form in _placeholders(section, "none", none)):
-        section.fail(_("Only these are allowed: {allowed}").format(allowed="{span}、{title}、{year}"), "none")
+        section.fail(
+            _("Only these are allowed: {allowed}").format(allowed=join_list(("{span}", "{title}", "{year}"))),
+            "none",
+        )
     return Sentence(rows, _checked(section, "say", item, rows, section.text("say")), none)
 
 

@@ -103,11 +103,11 @@ RECORDS: dict[str, Wording] = {
         example="content/qingxi/he/village.yaml 第 3 行「code」 | problem=应当是 12 位数字，写在引号里",
     ),
     "item-unknown": Wording(
-        N_("There is no disclosure item “{name}”; the files in this folder were not read"),
+        N_("There is no disclosure item “{folder}”; the files in this folder were not read"),
         N_(
             "Rename the folder to one of the codes listed by cunwu items; for a new item, write its schema first"
         ),
-        example="fishpond | name=fishpond",
+        example="fishpond | folder=fishpond",
     ),
     "item-must-be-private": Wording(
         N_("“{item}” was not read, because it lists people's names and is not allowed in the public folder"),
@@ -649,7 +649,7 @@ RECORDS: dict[str, Wording] = {
             "This line is a git conflict marker: two people changed the same place, and the merge is not finished"
         ),
         N_(
-            "Keep the lines that are right and delete the conflict markers, then run git add and git rebase --continue; to cancel, run git rebase --abort"
+            "Keep the lines that are right and delete the conflict markers, then run git add. To see how to finish or cancel the merge, run git status"
         ),
         example="finance/2026-02.csv 第 5 行",
     ),

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from generator.core.language import _
+from generator.core.language import _, join_list
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import TableSchema
 from generator.importer.documents.document_fields import day_of, tidy_fields
@@ -147,7 +147,7 @@ def _round_and_body(
 
 def _question(list_name: str, why: str, names: Sequence[str], mentions: Mentions) -> str:
     hits = sorted((hit for name in names for hit in mentions[name]), key=lambda hit: (hit.place, hit.start))
-    words = "、".join(hit.words for hit in hits[:_MAX_QUOTED])
+    words = join_list(hit.words for hit in hits[:_MAX_QUOTED])
     if len(hits) > _MAX_QUOTED:
         words += "…"
     return _("{cells} left empty: {why}. The text says: {words}. Fill in the counts for this vote").format(

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from itertools import combinations, product
 
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
-from generator.core.language import N_
+from generator.core.language import N_, join_list
 from generator.core.values.item import TableSchema
 from generator.read.documents.document_keys import KeyedRow, field_for, role_for
 from generator.read.documents.elections.count_rows import is_total_label
@@ -160,4 +160,4 @@ def drop_part_counts(rows: list[KeyedRow], schema: TableSchema) -> Iterator[Yaml
     for row, key in product(rows, dropped):
         row.cells.pop(key, None)
     if names := [key for key in keys if key in dropped and key not in schema.unshown]:
-        yield YamlProblem("extra-unshown", rows[0].line, {"names": "、".join(names)})
+        yield YamlProblem("extra-unshown", rows[0].line, {"names": join_list(names)})
