@@ -100,7 +100,7 @@ def edits_that_no_seed_takes() -> list[str]:
     return [edit for edit in EDITS if edit not in taken]
 
 
-@pytest.mark.parametrize("seed", with_soak(SEEDS, *SEEDS[2:]))
+@pytest.mark.parametrize("seed", with_soak(SEEDS, *SEEDS[1:]))
 def test_every_report_gives_the_predicted_account_of_mixed_edits(tmp_path_factory, seed: int):
     assert_agreement(tmp_path_factory, kind_of(seed), groups_of(seed), seed)
 

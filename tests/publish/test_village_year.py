@@ -18,7 +18,7 @@ from tests.support.year.steps import Kind, plan_year
 
 pytestmark = pytest.mark.slow
 
-CI_SEEDS = (0, 8)
+CI_SEED = 17
 # Seeds 54 and 59 join months that are held back, and seed 67 joins months of two villages.
 SEEDS = (*range(20), 54, 59, 67)
 
@@ -65,7 +65,7 @@ def assert_addresses(site: Path, refiling: Refiling) -> None:
         assert page.exists() == (content is not None or path in refiling.continued), path
 
 
-@pytest.mark.parametrize("seed", with_soak(SEEDS, *set(SEEDS) - set(CI_SEEDS)))
+@pytest.mark.parametrize("seed", with_soak(SEEDS, *set(SEEDS) - {CI_SEED}))
 def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, seed):
     county, model = YearCounty(as_first_made(tmp_path_factory, make_county)), Model()
     files, why_moved, masked = {}, {}, set()
@@ -108,17 +108,16 @@ def test_every_publication_of_a_year_agrees_with_the_model(tmp_path_factory, see
     assert_proved(county)
 
 
-def test_the_seeds_of_ci_take_every_kind_of_step_and_publish_in_two_years():
-    steps = [step for seed in CI_SEEDS for step in plan_year(seed)]
+def test_the_seed_of_ci_takes_every_kind_of_step_and_publishes_in_two_years():
+    steps = plan_year(CI_SEED)
 
     assert {step.kind for step in steps} == set(Kind)
     assert {step.day.year for step in steps if step.kind == Kind.PUBLISH} == {2025, 2026}
 
 
-@pytest.mark.parametrize("seed", CI_SEEDS)
-def test_a_seed_of_ci_has_enough_ledgers_for_every_way_of_refiling(seed):
-    last = {month: ledger for step in plan_year(seed) for month, ledger in step.changes.items()}
-    publications = plan_refilings(seed, {month: ledger for month, ledger in last.items() if ledger})
+def test_the_seed_of_ci_has_enough_ledgers_for_every_way_of_refiling():
+    last = {month: ledger for step in plan_year(CI_SEED) for month, ledger in step.changes.items()}
+    publications = plan_refilings(CI_SEED, {month: ledger for month, ledger in last.items() if ledger})
 
     names = {refiling.name for refilings in publications for refiling in refilings}
     assert len(names - {"join", "correct", "delete after a correction"}) == len(WAYS)
