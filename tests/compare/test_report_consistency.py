@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 
 from tests.support.edits import reports
-from tests.support.edits.county import EditedCounty, make_edited_county
+from tests.support.edits.county import EditedCounty, FeesCounty, make_fees_county
 from tests.support.edits.files import FOLDER
 from tests.support.once import as_first_made
 
@@ -19,7 +19,7 @@ SCHEMA = "schemas/water.yaml"
 
 @pytest.fixture
 def county(tmp_path_factory: pytest.TempPathFactory) -> EditedCounty:
-    return EditedCounty(as_first_made(tmp_path_factory, make_edited_county))
+    return FeesCounty(as_first_made(tmp_path_factory, make_fees_county))
 
 
 def write_month(county: EditedCounty, name: str, *rows: str) -> None:

@@ -11,7 +11,7 @@ from generator.core.config.county_config import load_config
 from generator.desk.pages.views.compared_tables import ComparedTables
 from generator.read.folders.find_files import walk_county
 from tests.support.edits import reports
-from tests.support.edits.county import PUBLISHED, EditedCounty, make_edited_county
+from tests.support.edits.county import PUBLISHED, EditedCounty, FeesCounty, make_fees_county
 from tests.support.edits.facts import FEE_NOTE
 from tests.support.edits.files import FOLDER
 from tests.support.once import as_first_made
@@ -27,7 +27,7 @@ TOTAL = 1183 + 614 + 457
 
 @pytest.fixture
 def county(tmp_path_factory: pytest.TempPathFactory) -> EditedCounty:
-    return EditedCounty(as_first_made(tmp_path_factory, make_edited_county))
+    return FeesCounty(as_first_made(tmp_path_factory, make_fees_county))
 
 
 def edit(county: EditedCounty, path: str, old: str, new: str) -> None:

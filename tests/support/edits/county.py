@@ -54,6 +54,11 @@ def make_county_without_log(folder: Path) -> None:
         _start(CountyWithoutLog(folder), carrying_village())
 
 
+def make_fees_county(folder: Path) -> None:
+    """Write and publish a county whose only record is the village's water fees."""
+    _start(FeesCounty(folder), first_village())
+
+
 def _start(county: EditedCounty, village: Village) -> None:
     folder = county.folder
     names = ("--code", "999900", "--name", "Demo County", "--township", "Qingxi=999901000000")
@@ -125,6 +130,16 @@ class CarryingCounty(EditedCounty):
     pages = "qingshi"
 
 
+class FeesCounty(CarryingCounty):
+    """A county for tests of a custom schema, which need none of the village's other records."""
+
+    def stage(self, before: Village | None, after: Village) -> None:
+        _replace_files(self.public, _fee_files(before) if before else {}, _fee_files(after))
+        self.public.write("site_config/county.yaml", self.settings)
+        self.private.commit("Lists")
+        self.public.git("add", "--all")
+
+
 class CountyWithoutLog(CarryingCounty):
     """A county that builds its site and never publishes it. Its clerk registers each file as posted."""
 
@@ -152,6 +167,10 @@ class CountyWithoutLog(CarryingCounty):
 
     def publish(self) -> None:
         self.run("build", "--workers", "1")
+
+
+def _fee_files(village: Village) -> dict[str, str]:
+    return {path: text for path, text in public_files(village).items() if "/water" in path}
 
 
 def _message(reason: str) -> str:
