@@ -47,9 +47,14 @@ def repo(tmp_path: Path) -> Repo:
     # No page links to the tables that carry the texts.
     allowance = "{file: docs/**, kind: unread-file, reason: Samples, role: Administrator}"
     repo.write("site_config/privacy_allow.yaml", f"allow:\n  - {allowance}\n")
+    return pushed_to_hub(repo)
+
+
+def pushed_to_hub(repo: Repo) -> Repo:
+    hub = repo.root.with_name("hub.git")
     repo.commit("Start")
-    repo.git("clone", "--quiet", "--bare", ".", tmp_path / "hub.git")
-    repo.git("remote", "add", "origin", tmp_path / "hub.git")
+    repo.git("clone", "--quiet", "--bare", ".", hub)
+    repo.git("remote", "add", "origin", hub)
     repo.git("fetch", "--quiet", "origin")
     repo.git("branch", "--quiet", "--set-upstream-to", "origin/main")
     return repo
@@ -100,13 +105,26 @@ def at_the_push(repo: Repo, files: dict[str, bytes]) -> list[Leak]:
     [
         (at_the_desk, "title", 1),
         (at_the_desk, "markdown", 1),
-        (at_the_commit, "file name", 1),
-        (at_the_push, "cell", 1),
+        (at_the_commit, "file name", SAMPLE_STEP),
+        (at_the_push, "cell", SAMPLE_STEP),
         *((at_the_desk, carrier, SAMPLE_STEP) for carrier in CARRIERS),
     ],
 )
 def test_the_desk_the_commit_and_the_push_agree_on_texts_in_files(repo: Repo, scan, carrier: str, step: int):
-    texts = [case for case in TEXTS[::step] if "/" not in case.text or "name" not in carrier]
+    assert_verdicts(repo, scan, carrier, TEXTS[::step])
+
+
+@pytest.mark.parametrize(("scan", "carrier"), [(at_the_commit, "file name"), (at_the_push, "cell")])
+def test_the_commit_and_the_push_give_every_text_its_verdict(tmp_path: Path, scan, carrier: str):
+    # In a county, git would also be asked for the history of each of these hundreds of files.
+    repo = Repo(tmp_path / "plain")
+    repo.write("README.md", "Records\n")
+
+    assert_verdicts(pushed_to_hub(repo), scan, carrier, TEXTS)
+
+
+def assert_verdicts(repo: Repo, scan, carrier: str, cases: Iterable[Judged]) -> None:
+    texts = [case for case in cases if "/" not in case.text or "name" not in carrier]
     Random(SEED).shuffle(texts)
 
     leaks = scan(repo, dict(carried(carrier, number, case.text) for number, case in enumerate(texts)))
