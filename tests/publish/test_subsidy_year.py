@@ -19,11 +19,10 @@ from tests.support.publish.machines import ssh_server
 from tests.support.soak import with_soak
 from tests.support.subsidy_year.county import SubsidyCounty, make_county
 from tests.support.subsidy_year.observed import SchemePage, batch_totals, files_in, names_by_file, names_in
-from tests.support.subsidy_year.truth import Batch, Step, export_text, plan_year
+from tests.support.subsidy_year.truth import Batch, Step, export_text, plan_short_year, plan_year
 
-# CI takes the part of a year from the spring's lists to December, which has every kind of event.
 YEARS = {
-    "part of seed 0": list(plan_year(0))[2:-1],
+    "short": list(plan_short_year(0)),
     "seed 1": list(plan_year(1)),
     "seed 2": list(plan_year(2)),
 }
@@ -32,8 +31,8 @@ YEARS = {
 class HostedCounty(SubsidyCounty):
     """The county with a code host, whose pipeline publishes to a folder and updates a copy over SSH."""
 
-    def __init__(self, folder: Path, machine: str, ssh: str) -> None:
-        make_county(folder)
+    def __init__(self, folder: Path, villages: Iterable[str], machine: str, ssh: str) -> None:
+        make_county(folder, villages)
         super().__init__(folder)
         self.host = Repo(folder / "host/county.git", bare=True)
         self.site = folder / "www/current"
@@ -82,10 +81,11 @@ def set_clock(monkeypatch: pytest.MonkeyPatch, day: date) -> None:
 
 
 @pytest.fixture
-def county(tmp_path, system_tools, monkeypatch) -> Iterator[HostedCounty]:
+def county(tmp_path, system_tools, monkeypatch, year) -> Iterator[HostedCounty]:
+    villages = dict.fromkeys(batch.village for batch in YEARS[year][0].exports[0])
     set_clock(monkeypatch, date(2026, 1, 1))
     with ssh_server(tmp_path / "ssh") as (machine, ssh):
-        yield HostedCounty(tmp_path, machine, ssh)
+        yield HostedCounty(tmp_path, villages, machine, ssh)
 
 
 def sums_of(batches: Collection[Batch]) -> list[Decimal]:

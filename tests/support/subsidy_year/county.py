@@ -1,9 +1,10 @@
-"""A real county of three villages that publishes only subsidies, as its clerk works in it."""
+"""A real county that publishes only subsidies, as its clerk works in it."""
 
 from __future__ import annotations
 
 import json
 import os
+from collections.abc import Iterable
 from datetime import date
 from pathlib import Path
 
@@ -26,14 +27,14 @@ categories: {{welfare: 补贴, affairs: 其他}}
 """
 
 
-def make_county(folder: Path) -> None:
+def make_county(folder: Path, villages: Iterable[str] = VILLAGES) -> None:
     """Write the county and its private repository, with the county's rates and no list."""
     init_whole_county(folder / "county", *QINGXI)
     county = SubsidyCounty(folder)
     for repository in (county.public, county.private):
         repository.git("config", "core.hooksPath", os.devnull)
-    for number, (slug, name) in enumerate(VILLAGES.items(), 1):
-        county.run("new-village", "qingxi", slug, name, f"99990120{number}000")
+    for number, slug in enumerate(villages, 1):
+        county.run("new-village", "qingxi", slug, VILLAGES[slug], f"99990120{number}000")
     lean(county.root)
     county.public.git("checkout", "schemas/subsidy*.yaml", "schemas/welfare_list.yaml")
     county.public.write("content/_county/subsidy_standard/2026.csv", STANDARDS)

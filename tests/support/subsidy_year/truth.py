@@ -92,11 +92,11 @@ def export_text(batches: Sequence[Batch]) -> str:
 class _Township:
     """Draws people and their payments."""
 
-    def __init__(self, seed: int) -> None:
+    def __init__(self, seed: int, villages: Sequence[str]) -> None:
         self.random = Random(seed)
         self._names = self.random.sample(NAMES[1:], len(NAMES) - 1)
         self._areas = self.random.sample(range(300, 600), len(NAMES))
-        self._elders = {village: [self.elder() for _ in range(4)] for village in VILLAGES}
+        self._elders = {village: [self.elder() for _ in range(4)] for village in villages}
 
     def elder(self) -> Payment:
         return Payment(self._names.pop(), Decimal(1), Decimal(self.random.choice((50, 100))))
@@ -110,7 +110,7 @@ class _Township:
         for month in months:
             largest = max(self._elders.values(), key=len)
             largest.remove(self.random.choice(largest))
-            self._elders[self.random.choice(list(VILLAGES))].insert(0, self.elder())
+            self._elders[self.random.choice(list(self._elders))].insert(0, self.elder())
             batches += (
                 Batch(village, "elderly", month, tuple(elders)) for village, elders in self._elders.items()
             )
@@ -122,7 +122,7 @@ class _Township:
 
 def plan_year(seed: int) -> Iterator[Step]:
     """Yield the year's publications, with the same kinds of event for every seed."""
-    township = _Township(seed)
+    township = _Township(seed, list(VILLAGES))
     villages = township.random.sample(list(VILLAGES), len(VILLAGES))
     yield Step(date(2026, 2, 2), [township.allowances(1)])
     yield Step(date(2026, 3, 2), [township.allowances(2)])
@@ -146,3 +146,27 @@ def plan_year(seed: int) -> Iterator[Step]:
     yield Step(date(2026, 9, 2), [summer, [second], [arrears], [recovery]])
     yield Step(date(2026, 12, 31), [township.allowances(9, 10, 11, 12)], deletes_expired=True)
     yield Step(date(2027, 1, 21))
+
+
+def plan_short_year(seed: int) -> Iterator[Step]:
+    """Yield each kind of event of ``plan_year`` once, in four publications about two villages."""
+    villages = list(VILLAGES)[:2]
+    township = _Township(seed, villages)
+    first, second = map(township.farmland, villages)
+    yield Step(date(2026, 6, 2), [township.allowances(3, 4), [first, second]])
+
+    *kept, mistaken = first.payments
+    corrected = first._replace(payments=(*kept, township.farmer(mistaken.name)))
+    correction = Step(date(2026, 6, 3), [[corrected]])
+    yield correction
+
+    # The corrected list's last day is the first without the others. Two further lists wait on a branch.
+    longer = corrected._replace(payments=(*corrected.payments, township.farmer()))
+    waiting = Batch(first.village, "farmland", 0, (township.farmer(), township.farmer()), "第二批")
+    yield Step(correction.last_day, [[longer], [waiting]], is_unmerged=True)
+
+    summer = township.allowances(7)
+    further = Batch(second.village, "farmland", 0, (township.farmer(), township.farmer()), "第二批")
+    arrears = summer[-1]._replace(payments=summer[-1].payments[:1], kind="补发")
+    recovery = second._replace(payments=second.payments[-1:], kind="追回")
+    yield Step(date(2026, 9, 2), [summer, [further], [arrears], [recovery]], deletes_expired=True)
