@@ -18,7 +18,7 @@ from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.resource import ONLINE
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
-from tests.support.publish.hooked_server import COUNTY, LISTED, POSTED_LIST, HookedServer
+from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, POSTED_LIST, HookedServer
 from tests.support.publish.shown_county import LIST, PERSONS, REGISTER
 from tests.support.web_answers import answering
 
@@ -46,6 +46,10 @@ class Host(HookedServer):
     def send(self, day: int) -> None:
         Repo(self.root).commit_at(f"{on(day)}T12:00:00+08:00")
         self.git("push", "--quiet", "origin", "main")
+
+    def add_english(self) -> None:
+        self.append(COUNTY, "languages: [zh-Hans, en]\n")
+        self.send(0)
 
     def deploy(self, day: int, variables: dict[str, str]) -> str:
         for folder in (self.work.parent, self.www):
@@ -83,15 +87,14 @@ def _make(folder: Path) -> None:
     county = Host(folder)
     lists = Repo(folder / "private")
     county.make_small()
+    shutil.rmtree(county.root / NEIGHBOUR)
     county.write(LIST.replace(SHORT, LONG), PERSONS)
     county.edit(REGISTER, POSTED_LIST, register_line(SHORT, 0, 58) + register_line(LONG, 0, 79))
     county.run("privacy", "seal")
     (county.root / "content_private").rename(lists.root / "content")
     lists.commit("名单")
     county.edit(COUNTY, "content_private", "../private/content")
-    county.edit(
-        COUNTY, 'demo: "true"\nas_of: "2026-09-25"\n', "languages: [zh-Hans, en]\nprofile: chongqing\n"
-    )
+    county.edit(COUNTY, 'demo: "true"\nas_of: "2026-09-25"\n', "profile: chongqing\n")
     Repo(county.store, bare=True)
     county.git("remote", "add", "origin", str(county.store))
     county.send(0)
@@ -129,6 +132,7 @@ def gitlab() -> Iterator[GitLab]:
 
 
 def test_after_50_quiet_days_on_github_a_long_list_is_offline_until_the_next_push(county: Host):
+    county.add_english()
     county.deploy(0, PUSH)
     county.deploy(49, NIGHT)
     assert county.online() == [SHORT, LONG]
@@ -172,6 +176,7 @@ def test_a_list_is_paused_even_while_the_newest_commit_is_refused(county: Host):
 
 
 def test_on_gitlab_a_new_list_waits_for_a_schedule_and_then_gets_all_its_days(county: Host, gitlab: GitLab):
+    county.add_english()
     gitlab.refs = ["refs/heads/other"]
     output = county.deploy(0, gitlab.run())
     assert [name for name in LISTED if name in county.site_text()] == []

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shutil
 from pathlib import Path
 
 import pytest
@@ -17,7 +18,7 @@ from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
-from tests.support.publish.hooked_server import COUNTY, LISTED, POSTED_LIST, HookedServer
+from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, POSTED_LIST, HookedServer
 from tests.support.publish.shown_county import PERSONS, REGISTER
 
 pytestmark = pytest.mark.slow
@@ -60,6 +61,7 @@ class Pipeline(HookedServer):
 def _make(folder: Path) -> None:
     county = Pipeline(folder)
     county.make_small()
+    shutil.rmtree(county.root / NEIGHBOUR)
     (county.root / "content_private").rename(county.lists.root / "content")
     county.lists.commit("名单")
     county.edit(COUNTY, "content_private", "../private/content")

@@ -9,6 +9,7 @@ import pytest
 from generator.publish.storage.release_folders import files_below
 from tests.support.english_county import VILLAGE, EnglishCounty
 from tests.support.git.repositories import allow, make_key
+from tests.support.languages import speak
 
 pytestmark = pytest.mark.slow
 
@@ -54,6 +55,7 @@ def files_with(site: Path, text: str) -> set[str]:
 
 
 def test_a_value_that_is_left_only_in_the_log_gets_no_second_record(county: EnglishCounty):
+    speak(county.root, "en")
     county.write(f"{VILLAGE}/meeting/2026年9月20日--edith-crowther-leukaemia.yaml", MEETING)
     signing = add_signer(county)
     publish(county)
@@ -70,6 +72,7 @@ def test_a_value_that_is_left_only_in_the_log_gets_no_second_record(county: Engl
 
 
 def test_an_unsigned_purge_is_accepted_only_from_before_the_first_signer(county: EnglishCounty):
+    speak(county.root, "en")
     county.write(f"{VILLAGE}/finance/2026-10.csv", f"{OPENING}2026-10-06,Paid to {NAME},,300\n")
     publish(county)
     purge(county, NAME, "--unsigned")
