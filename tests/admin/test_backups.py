@@ -81,7 +81,7 @@ def test_an_erased_receipt_takes_the_earlier_backups_with_it_and_no_copy_brings_
 
 def test_a_purge_takes_the_earlier_backups_with_it(server: BackedUp):
     server.edit(AUGUST, "维修水渠", f"付{NAME}修渠")
-    server.push()
+    assert server.deliver().returncode == 0
     assert server.night().returncode == 0
     (server.folder / "name").write_text(NAME, "utf-8")
     purge_options = ("--kind", "name", "--role", "县管理员", "--reason", "误写姓名", "--key", server.key)

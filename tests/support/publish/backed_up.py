@@ -56,8 +56,8 @@ class BackedUp(HookedServer):
     def correct(self) -> None:
         """Publish one more line, which the clone does not take in."""
         self.edit(AUGUST, "维修水渠", "维修东渠")
-        self.commit()
-        assert "已发布" in self.attempt("origin", "main").stderr
+        assert "已发布" in self.deliver().stdout
+        self.git("reset", "--quiet", "--hard", "HEAD~1")
 
     def destroy(self) -> None:
         """Keep the log as an auditor does, lose the server's disk, and install a new server."""
