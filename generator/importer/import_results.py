@@ -12,6 +12,7 @@ from generator.compare.changes.later_changes import LaterChange
 from generator.compare.changes.rows.table_diff import CellChange
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.finding import Finding, Place
+from generator.core.values.item import DisclosureItem
 from generator.core.values.reading import Reading
 from generator.core.values.receipt import ROLE
 from generator.core.values.resource import Package, RegisterKind, WordLine
@@ -171,6 +172,8 @@ class ImportReport:
     findings: list[tuple[str, CellFinding]] = field(default_factory=list)
     skipped: list[tuple[str, SkippedCells]] = field(default_factory=list)
     forms: dict[str, str] = field(default_factory=dict)  # each file's format: xlsx, xls or a text's encoding
+    # The item of each file, where it was given or recognised before any table was read.
+    items: dict[str, DisclosureItem] = field(default_factory=dict, repr=False, compare=False)
     # The uploaded sheets without the clerk's edits, plus the columns that they lack.
     workbooks: dict[str, Workbook] = field(default_factory=dict)
     # By file, the running balances that were recomputed after the clerk's edits.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import csv
 from pathlib import Path
 
 import pytest
@@ -94,17 +95,20 @@ def test_a_ledger_with_keys_is_imported_and_a_broken_one_is_reported_at_its_line
 
 
 @pytest.mark.parametrize("root", [False], indirect=True)
-def test_a_proposed_reading_never_leaves_out_the_column_of_sides(root: Path):
+def test_an_import_never_leaves_out_the_column_of_sides(root: Path):
     entries = (
         "- {date: 2026-03-03, description: Orchard lease, type: income, amount: 300}\n"
         "- {date: 2026-03-09, description: Street lighting, type: expense, amount: 100}\n"
     )
     written(root.parent, "2026-03.yaml", entries)
 
-    asked = cunwu("--lang", "en", "import", root.parent / "2026-03.yaml", "--village", "xi", "--root", root)
+    where = ("--village", "xi", "--set", "entity=村集体", "--set", "account=现金", "--root", root)
 
-    assert "300.00 in, 100.00 out" in asked.stdout
-    assert "400.00" not in asked.stdout
+    imported = cunwu("--lang", "en", "import", root.parent / "2026-03.yaml", *where)
+
+    assert imported.returncode == 0, imported.stdout
+    rows = csv.DictReader((root / FINANCE / "2026-03.csv").read_text("utf-8-sig").splitlines())
+    assert [(row["收入"], row["支出"]) for row in rows] == [("300.00", ""), ("", "100.00")]
 
 
 def test_a_broken_file_is_replaced_only_once_git_has_a_copy(root: Path):

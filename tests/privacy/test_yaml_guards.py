@@ -6,11 +6,6 @@ from datetime import date
 
 import pytest
 
-from generator.core.language.findings.privacy_findings import (
-    EMPTY_IN_LIST_FOLDER,
-    TOTALS_COLUMN,
-    TOTALS_COUNT,
-)
 from generator.core.values.finding import Severity
 from generator.privacy.allowlist import Allowlist, AllowlistEntry
 from generator.privacy.extractors.extract import read_file
@@ -100,26 +95,6 @@ def test_a_name_among_totals_is_reported_at_its_line(more: str):
 )
 def test_an_unreadable_file_beside_commitments_is_not_called_a_list(name, kind):
     assert kind_of(f"subsidy/{name}", "total: 3600\n") == kind
-
-
-@pytest.mark.parametrize(
-    ("text", "column", "advice"),
-    [
-        ("scheme,colour,recipients,amount\nSeed grant,red,4,500\n", "colour", TOTALS_COLUMN),
-        (
-            "scheme,households,amount,contact person\nSeed grant,4,500,Mary Stone\n",
-            "contact person",
-            TOTALS_COLUMN,
-        ),
-        ("补贴项目,颜色,户数,金额\n高龄津贴,红,4,500\n", "颜色", TOTALS_COLUMN),
-        ("scheme,amount\nSeed grant,500\n", "", TOTALS_COUNT),
-        ("\n", "", EMPTY_IN_LIST_FOLDER),
-    ],
-)
-def test_the_refusal_of_totals_names_the_column_and_one_fix(text: str, column: str, advice: str):
-    objection = refusal("subsidy/2026Q4.csv", text)
-
-    assert (objection.kind, objection.column, objection.advice) == ("unread-file", column, advice)
 
 
 def test_an_allowance_for_a_list_also_covers_the_file_as_unread():

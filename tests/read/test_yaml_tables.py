@@ -163,21 +163,17 @@ def test_a_yaml_file_is_not_counted_beside_its_csv_copy(root: Path, csv_name: st
 
 
 @pytest.mark.parametrize(
-    ("name", "text", "error"),
+    ("name", "text"),
     [
-        ("2026Q1.yaml", "- {scheme: A}\n- {scheme: [B, C]}\n", ("2026Q1.yaml", 2, "private-unread-file")),
-        (
-            "2026Q1.yaml",
-            "- {name: Heating, households: 4, amount: 5}",
-            ("2026Q1.yaml", None, "private-unread-file"),
-        ),
-        ("2026Q1.csv", "name,amount\nJohn Smith,500\n", ("subsidy", None, "item-must-be-private")),
-        ("2026Q1.csv", "", ("2026Q1.csv", None, "private-unread-file")),
-        ("2026Q1.csv", "补贴项目,金额\n高龄津贴,500\n", ("2026Q1.csv", None, "private-unread-file")),
-        ("2026Q1.json", "[]", ("2026Q1.json", None, "private-unread-file")),
+        ("2026Q1.yaml", "- {scheme: A}\n- {scheme: [B, C]}\n"),
+        ("2026Q1.yaml", "- {name: Heating, households: 4, amount: 5}"),
+        ("2026Q1.csv", "name,amount\nJohn Smith,500\n"),
+        ("2026Q1.csv", ""),
+        ("2026Q1.csv", "补贴项目,金额\n高龄津贴,500\n"),
+        ("2026Q1.json", "[]"),
     ],
 )
-def test_only_a_file_that_was_read_is_called_a_list_of_people(root: Path, name: str, text: str, error: tuple):
+def test_only_totals_are_read_in_the_public_folder_of_lists(root: Path, name: str, text: str):
     written(root, f"content/dong/xi/subsidy/{name}", text)
 
-    assert errors(root) == [error]
+    assert errors(root) == [(name, None, "item-must-be-private")]

@@ -22,9 +22,12 @@ from generator.check.registry import (
     require_valid_checks,
 )
 from generator.check.reports.finding_store import FindingDicts, FindingStore
+from generator.check.reports.layout_errors import may_need_form
+from generator.check.reports.record_forms import with_record_forms
 from generator.check.reports.sub_accounts import sub_account_findings
 from generator.check.succession import successions
 from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.language.findings.privacy_findings import STRAY_NAMES
 from generator.core.system.parallel_map import parallel_map
 from generator.core.system.relative_paths import is_below
 from generator.core.system.shown_names import mask_digits
@@ -33,7 +36,7 @@ from generator.core.values.per_village import forget_village
 from generator.core.values.reading import Reading
 from generator.core.values.resource import Package, Resource, WordLine
 from generator.core.values.village import Township, Village
-from generator.privacy.leaks import Leak
+from generator.privacy.leaks import UNREAD_FILE, Leak
 from generator.privacy.scan.privacy_gate import PrivacyGate, finding_of
 from generator.privacy.scan.private_folders import require_private_root, require_receipt_store
 from generator.read.folders.find_files import County, walk_county
@@ -44,7 +47,7 @@ from generator.read.stems.village_files import list_files
 from generator.read.village_receipts import read_with_receipts
 
 _Findings = TypeVar("_Findings", FindingStore, FindingDicts)
-_ABOUT_PEOPLE = ("header-personal", "private-person-list", "private-unread-file")
+_ABOUT_PEOPLE = ("header-personal", "private-party-column", "private-person-list", "private-unread-file")
 # Returns the readings of a village's records. The code of the pages does that, and is in a higher layer.
 ReadRecords = Callable[[CheckedVillage], list[Reading]]
 
@@ -96,6 +99,7 @@ def check_county(
     checked: Callable[[int, int], None] = lambda done, total: None,
     read: ReadRecords | None = None,
     scans_long_tables: bool = True,
+    uncommitted: Sequence[str] = (),
 ) -> CheckResult[FindingStore]:
     """Return the findings of the county at ``root``; with ``below``, only those below these paths.
 
@@ -103,6 +107,7 @@ def check_county(
     ``loaded`` holds the county's configuration and villages, if the caller has them already.
     A caller that fails on every error, and passes no record on, can turn off ``scans_long_tables``. A table
     that is refused for having too many rows is then reported as not scanned.
+    The ``uncommitted`` files, and those that ``below`` names, are also judged as the commit hook judges them.
     """
     config, county = loaded or (load_config(root), None)
     require_valid_checks(config.catalogue)
@@ -126,15 +131,16 @@ def check_county(
         findings.merge(result.findings)
         rows += result.rows
         readings += result.readings
-    if refused := _hook_findings(findings, job):
-        findings.add(refused)
+    if refused := _hook_findings(findings, job, uncommitted):
+        findings.add(with_record_forms(refused, config))
         readings.clear()
     return CheckResult(findings, len(villages), rows, tuple(readings))
 
 
-def _hook_findings(store: FindingStore, job: CheckJob) -> list[Finding]:
-    """Return why the commit hook would refuse the files that were named, unless ``store`` says so."""
-    files = [path for path in job.below if (job.config.root / path).is_file()]
+def _hook_findings(store: FindingStore, job: CheckJob, uncommitted: Sequence[str]) -> list[Finding]:
+    """Return why the commit hook would refuse the named and uncommitted files, unless ``store`` says so."""
+    paths = dict.fromkeys((*job.below, *uncommitted))
+    files = [path for path in paths if (job.config.root / path).is_file()]
     if not files:
         return []
     reported = {finding.place.file for finding in store if finding.code in _ABOUT_PEOPLE}
@@ -143,7 +149,17 @@ def _hook_findings(store: FindingStore, job: CheckJob) -> list[Finding]:
     gate = PrivacyGate(job.config, job.townships, job.as_of)
     leaks = gate.leaks_of_named([path for path in files if path not in reported])
     known = {(finding.code, finding.place) for finding in store}
-    errors = (finding_of(leak) for leak in leaks if leak.is_error)
+    faulty = {finding.place.file for finding in store if finding.is_error}
+    misread = {finding.place.file for finding in store if may_need_form(finding)}
+
+    def is_news(leak: Leak) -> bool:
+        if leak.kind == UNREAD_FILE:
+            # The reader says better why it did not read a file, and a stray file need not be committed.
+            return leak.file in job.below and leak.file not in faulty
+        # In a document whose error shows the form, the names may only be under the wrong key.
+        return leak.advice != STRAY_NAMES or leak.file not in misread
+
+    errors = (finding_of(leak) for leak in leaks if leak.is_error and is_news(leak))
     return [error for error in errors if (error.code, error.place) not in known]
 
 
@@ -233,7 +249,8 @@ def scan_and_check(worker: CheckWorker, village: Village) -> CheckResult[Finding
     forget_village()
     report_only = findings_of(REPORT_CHECKS, checked_village.package)
     report_only += sub_account_findings(checked_village.package)
-    findings = _store((*checked_village.findings, *report_only, *leaks), worker.below)
+    worded = with_record_forms((*checked_village.findings, *report_only, *leaks), worker.config)
+    findings = _store(worded, worker.below)
     return CheckResult(findings, 1, rows, tuple(readings))
 
 

@@ -9,7 +9,6 @@ Each scanner is imported where it is used, because a git hook needs only one of 
 from __future__ import annotations
 
 import os
-import shlex
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from datetime import date
@@ -20,7 +19,6 @@ from generator.core.language import WordedError, _, in_user_language, join_texts
 from generator.core.language.counts import finding_counts
 from generator.core.language.findings.privacy_findings import (
     KINDS,
-    MOVE_NAMED_LIST,
     PLACES,
     describe_location,
 )
@@ -28,7 +26,7 @@ from generator.core.system.console import Console
 from generator.core.values.finding import Finding, HaltError, Place, SetupError
 from generator.privacy.allowlist import Allowlist, load_allowances
 from generator.privacy.leak_advice import advice_for
-from generator.privacy.leaks import PERSON_LIST, UNREADABLE, Leak, oversized_as_warning
+from generator.privacy.leaks import UNREADABLE, Leak, oversized_as_warning
 from generator.privacy.scan.tally import Tally
 
 
@@ -86,10 +84,13 @@ def find_leaks(
     return reported, tally
 
 
-def print_leaks(leaks: Sequence[Leak], tally: Tally, console: Console) -> None:
-    """Print the leaks and the summary; a hook prints nothing if all was read and found clean."""
+def print_leaks(leaks: Sequence[Leak], tally: Tally, console: Console, county: Path | None = None) -> None:
+    """Print the leaks and the summary; a hook prints nothing if all was read and found clean.
+
+    With the root of the ``county``, the refusal of a record also shows the form of its item.
+    """
     with in_user_language():
-        for line in report_lines(leaks):
+        for line in report_lines(leaks, county):
             console.say(line)
     if leaks or tally.unseen:
         console.say(summary_line(leaks, tally))
@@ -158,7 +159,7 @@ def _allowances_pushed(top_folder: Path, pushed: str | None) -> Allowlist:
     return allowances_at(top_folder, (pushed or "").rpartition("..")[2] or "HEAD")
 
 
-def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
+def report_lines(leaks: Sequence[Leak], county: Path | None = None) -> Iterator[str]:
     """Yield the leaks by file, then what could not be checked. Similar leaks beyond a limit are counted."""
     if not leaks:
         return
@@ -172,17 +173,31 @@ def report_lines(leaks: Sequence[Leak]) -> Iterator[str]:
     given_hints: set[str] = set()
     for file, file_leaks in by_file.items():
         yield file or translate_message(PLACES["commit-message"])
-        yield from finding_lines(map(_as_finding, file_leaks), rest, SHOWN_ALIKE, given_hints=given_hints)
+        findings = list(map(_as_finding, file_leaks))
+        if county is not None:
+            findings = _with_forms(findings, county)
+        yield from finding_lines(findings, rest, SHOWN_ALIKE, given_hints=given_hints)
     yield from _unread_lines([leak for leak in leaks if leak.kind == UNREADABLE])
+
+
+def _with_forms(findings: list[Finding], county: Path) -> list[Finding]:
+    from generator.check.reports.layout_errors import may_need_form
+    from generator.check.reports.record_forms import with_record_forms
+    from generator.core.config.county_config import load_config
+
+    if not any(map(may_need_form, findings)):
+        return findings
+    try:
+        return list(with_record_forms(findings, load_config(county)))
+    except SetupError:
+        # A county that cannot be built is scanned all the same.
+        return findings
 
 
 def _as_finding(leak: Leak) -> Finding:
     wording = KINDS[leak.kind]
-    hint = advice_for(leak)
-    if leak.kind == PERSON_LIST and not leak.advice:
-        hint = translate_message(MOVE_NAMED_LIST).format(file=shlex.quote(leak.file))
     place = Place(leak.file, label=place_of(leak).strip())
-    return Finding(leak.kind, place, translate_message(wording.message), hint, leak.severity)
+    return Finding(leak.kind, place, translate_message(wording.message), advice_for(leak), leak.severity)
 
 
 def _unread_lines(leaks: Sequence[Leak]) -> Iterator[str]:

@@ -20,6 +20,7 @@ import click
 
 from generator.commands.clerk.private_commit import commit_lists
 from generator.core.config.county_config import CountyConfig
+from generator.core.config.folder_names import item_of_folder
 from generator.core.git.init_repository import unstage
 from generator.core.git.remote.remotes import repository_root
 from generator.core.language import _
@@ -88,7 +89,7 @@ def _identity_of(path: Path, run: DocumentImport) -> GivenIdentity:
     asked = run.options.asked
     folder = path.absolute().parent
     above = f"{folder.as_posix().lower()}/"
-    item = folder.name.lower()
+    item = item_of_folder(folder.name.lower())
     village = next((place for place in run.county.villages if f"/{place.folder}/" in above), None)
     if village is None or item not in run.config.catalogue.versions:
         item = ""

@@ -25,6 +25,7 @@ from generator.core.language import N_, _, translate_term
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.server_user import require_owner
 from generator.core.values.item import DisclosureItem, Field, TableSchema
+from generator.core.values.manual_names import manual_columns, manual_names
 from generator.core.values.period import Period
 from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import walk_county
@@ -42,14 +43,6 @@ from generator.read.tables.csv_file import table_text
 from generator.render.parts.page_language import page_names
 
 _LEDGER_ROLES = ("date", "lead", "income", "expense")
-# The manual's English keys and headings, by item and field, where they differ from the fields' English names.
-# A table's form has these columns even if they are optional.
-_MANUAL_NAMES = {
-    "election": {"名称": "title", "选举日": "date", "应选总数": "seats", "参加投票": "turnout"},
-    "village_rules": {"名称": "title", "通过日期": "adopted", "施行日期": "effective"},
-    "subsidy": {"标准": "rate"},
-    "subsidy_totals": {"户数": "households"},
-}
 
 
 @click.command()
@@ -150,10 +143,10 @@ def short_form(item: DisclosureItem, files: Iterable[SourceFile] = ()) -> str:
     keys = map(schema.field_named, schema.primary_key if has_running_number(schema, item) else ())
     # Only a plain row number can be left out. Other documents refer to a row by a number such as 2026-01.
     counted = [key.name for key in keys if key.is_numeric or digits_asked(key)]
-    columns = schema.columns_of(_MANUAL_NAMES.get(item.name, ()))
+    columns = schema.columns_of(manual_columns(item))
     fields = [field for field in columns if not field.is_derived and field.name not in counted]
     if not item.is_ledger:
-        return format_csv([_manual_names(fields, schema, item)])
+        return format_csv([manual_names(fields, schema, item, page_names(schema))])
     least = []
     for field in fields:
         needs_value = field.is_required and not field.default
@@ -195,23 +188,11 @@ def _short_outline(item: DisclosureItem) -> Iterator[str]:
 
 def _short_blanks(fields: Sequence[Field], schema: TableSchema, item: DisclosureItem) -> list[str]:
     blanks = []
-    for name, field in zip(_manual_names(fields, schema, item), fields, strict=True):
+    for name, field in zip(manual_names(fields, schema, item, page_names(schema)), fields, strict=True):
         # Only a list of winners may lack votes, and it is not written in this form.
         may_lack = field.name in schema.short.may_lack and field.role != "votes"
         blanks.append(f"{name}: {_empty_value(field, schema, may_lack=may_lack)}")
     return blanks
-
-
-def _manual_names(fields: Sequence[Field], schema: TableSchema, item: DisclosureItem) -> list[str]:
-    """Return the names of ``fields`` as the manual shows them, if the county's schema accepts those."""
-    names = _names(fields, schema)
-    if not page_names(schema).is_english:
-        return names
-    for index, field in enumerate(fields):
-        shown = _MANUAL_NAMES.get(item.name, {}).get(field.name, "")
-        if shown in (*field.aliases, *schema.short.keys.get(field.name, ())):
-            names[index] = shown
-    return names
 
 
 def _title(item: DisclosureItem) -> str:

@@ -40,6 +40,7 @@ from generator.core.git.repository_health import require_readable_head
 from generator.core.language import N_, _, join_texts, ngettext
 from generator.core.language.counts import finding_counts
 from generator.core.system.atomic_write import write_atomic
+from generator.core.system.relative_paths import is_below
 from generator.core.values.finding import Finding, SetupError
 from generator.core.values.publication_log import SET_UP
 from generator.publish.builder.config_cache import current_config
@@ -231,6 +232,7 @@ def _check_files(
         checked=draw_progress,
         read=_reader_of_files(below, loaded[0]) if reads_back else None,
         scans_long_tables=False,
+        uncommitted=_uncommitted_records(loaded[0], below),
     )
     findings = with_commit_verdict(result.findings, loaded[0])
     if validates:
@@ -244,6 +246,19 @@ def _check_files(
         readings.clear()
     lines = (*readings_report(readings), summary_line(findings, result.villages, result.rows))
     return findings, join_texts("\n", lines), loaded[0]
+
+
+def _uncommitted_records(config: CountyConfig, below: tuple[str, ...]) -> list[str]:
+    """Return the new and changed files in the content folder, or only those ``below`` some paths."""
+    from generator.core.git.run_git import git_output
+
+    options = ("-z", "--modified", "--others", "--exclude-standard")
+    content = str(config.settings.content)
+    listed = git_output(config.root, "ls-files", *options, "--", content) or ""
+    listed += (
+        git_output(config.root, "diff", "--cached", "--name-only", "--relative", "-z", "--", content) or ""
+    )
+    return [path for path in listed.split("\0") if path and (not below or is_below(path, below))]
 
 
 def _warn_of_ignored_lists(root: Path, lists_folder: Path | None) -> None:
@@ -421,6 +436,7 @@ def _check_staged(
     if not villages and not county.findings:
         return [], [], None
     # The checks are slow to import, and a commit of the log or the settings does not need them.
+    from generator.check.reports.record_forms import with_record_forms
     from generator.check.reports.source_lines import SourceLines
     from generator.check.reports.staged_check import check_staged, passes_privacy_scan
     from generator.commands.county.staged_readings import staged_readings
@@ -438,7 +454,8 @@ def _check_staged(
     staged = check_staged(top, paths, config, county, villages[:_STAGED_VILLAGES], day)
     is_clean = bool(villages) and (is_scanned or passes_privacy_scan(top, config, day))
     readings = staged_readings(paths, staged, config) if is_clean else []
-    return list(map(masked, staged.errors)), readings, SourceLines(config, read_staged)
+    errors = with_record_forms(staged.errors, config)
+    return list(map(masked, errors)), readings, SourceLines(config, read_staged)
 
 
 def _is_first_commit_of_empty_county(top: Path, root: Path, paths: list[Path]) -> bool:

@@ -13,6 +13,7 @@ from generator.check.reports.leak_report import ErasedPushError, NoRepositoryErr
 from generator.commands.click_messages import translated_command
 from generator.commands.common_options import CLOCK
 from generator.commands.terminal import TERMINAL, say, warn
+from generator.core.config.staff_language import county_around
 from generator.core.language import N_, _
 from generator.core.system.crash import print_crash
 from generator.core.system.disk_errors import problem_text
@@ -118,7 +119,7 @@ def scan(
     if form == "json":
         say(json.dumps([leak.facts() for leak in reported], ensure_ascii=False, indent=1))
     else:
-        print_leaks(reported, tally, TERMINAL)
+        print_leaks(reported, tally, TERMINAL, county_around(path.resolve()))
     if has_errors(reported):
         raise SystemExit(1)
     if staged and then_check:

@@ -147,6 +147,12 @@ def language_of_headings(headings: Mapping[str, str]) -> str:
     return ENGLISH if all(english_name(name) == heading for name, heading in others.items()) else ""
 
 
+def language_of_text(text: str) -> str:
+    """Return "en" or "" for a file whose headings are unknown, going by the first letter in it."""
+    first_letter = next(filter(str.isalpha, text), "")
+    return ENGLISH if first_letter.isascii() else ""
+
+
 def standard_choice(field: Field, cell: str) -> str:
     """Return the schema's word for a cell that names it in English, or else the cell itself.
 

@@ -294,6 +294,7 @@ def _read_and_identify(file: str, content: bytes, sheet: str, run: DocumentImpor
         record = read_record(file, content, items, name, village)
         if record is None:
             raise _refusal("document-item-unknown", file)
+        run.report.items[file] = record.item
         if record.errors:
             raise _RefusedError(record.findings)
         name = record.item.name
@@ -302,6 +303,7 @@ def _read_and_identify(file: str, content: bytes, sheet: str, run: DocumentImpor
     if not name:
         raise _refusal("document-item-unknown", file)
     item = index.items[name][-1]
+    run.report.items[file] = item
     if not item.is_document:
         raise _refusal("document-no-table", file, item=item.title)
 

@@ -74,6 +74,8 @@ def _open(file: str, content: bytes, run: ImportRun) -> Workbook:
     if workbook.form:
         run.report.forms[file] = workbook.form
     run.report.workbooks[file] = workbook
+    if item := run.options.files.get(file, run.options.asked).item:
+        run.report.items[file] = run.context.directory.items[item][-1]
     run.report.findings += [(file, finding) for finding in findings]
     return workbook
 

@@ -15,6 +15,7 @@ from generator.core.language import N_, _, join_texts, ngettext, translate_messa
 from generator.core.values.names import names_in, readers_language
 from generator.importer.account.source_lines import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD
 from generator.importer.import_results import ImportedDocument, ImportedTable
+from generator.importer.reports.sheet_forms import has_unread_lists
 from generator.read.documents.document_yaml import given_name, named_field, rows_of
 
 _STATES = {
@@ -94,6 +95,9 @@ def document_lines(documents: Sequence[ImportedDocument], *, is_dry: bool, is_br
         )
         title = join_texts(" ", (draft.village.name, translate_term(draft.item.title), draft.period.title))
         yield with_title(title, text)
+        if has_unread_lists(table.findings):
+            # The error shows the form, and what was read is of no use.
+            continue
         if table.reading:
             yield from ("  " + line for line in reading_lines(table.reading))
         fields = list(_field_texts(document, language))

@@ -42,6 +42,7 @@ from generator.importer.reports.document_report import (
     identity_facts,
 )
 from generator.importer.reports.import_readings import figure_lines, import_advice, read_back_lines
+from generator.importer.reports.sheet_forms import with_sheet_forms
 from generator.importer.reports.source_notes import (
     filled_lines,
     is_worth_reporting,
@@ -156,7 +157,7 @@ def findings_to_print(report: ImportReport) -> list[tuple[str, CellFinding]]:
     """Return the findings for a text report, in which a proposal replaces the errors that it answers."""
     # A missing line of the register is printed as the next step, because it is not a fault of the sheet.
     findings = [entry for entry in report.all_findings() if entry[1].finding.code != "sheet-register-open"]
-    return report.in_own_cells(without_answered(findings))
+    return list(with_sheet_forms(report.in_own_cells(without_answered(findings)), report))
 
 
 def report_lines(report: ImportReport, *, is_dry: bool, is_brief: bool = False) -> Iterator[str]:

@@ -36,6 +36,7 @@ from generator.read.stems.village_files import list_files
 if TYPE_CHECKING:
     from generator.privacy.scan.refused_files import WorkTree
 
+_PARTLY_READ = ("extra-unshown", "item-must-be-private")
 _SETUP_FOLDERS = ("site_config", "schemas")
 # In our own output no tag splits a number, so any identifier shows as a long run of digits or as full-width
 # digits. Files of other types always get the full scan.
@@ -115,8 +116,8 @@ class PrivacyGate:
         return refused + self._scan_paths(strays, self._offices(None))
 
     def unshown_people(self, findings: Iterable[Finding]) -> list[Leak]:
-        """Return the columns of people in the records that have unshown columns, going by ``findings``."""
-        paths = sorted({finding.place.file for finding in findings if finding.code == "extra-unshown"})
+        """Return the hook's verdict on the files that were not read whole, going by ``findings``."""
+        paths = sorted({finding.place.file for finding in findings if finding.code in _PARTLY_READ})
         return self._not_allowed(self._work_tree.refused(paths)) if paths else []
 
     def loose_lists(self) -> list[Leak]:

@@ -13,6 +13,7 @@ from itertools import chain
 
 from generator.check.check_village import CheckedVillage
 from generator.check.reports.finding_json import masked
+from generator.check.reports.record_forms import with_record_forms
 from generator.compare.corrections.correction_kinds import CorrectionHistory
 from generator.compare.corrections.published_corrections import harmless_first_line
 from generator.compare.versions.first_line import NO_HARMLESS_LINE
@@ -261,12 +262,13 @@ def _built_site(
 ) -> BuiltSite:
     """Return the cache entry of a rendered village; ``leaks`` counts the privacy scan's warnings."""
     findings = village_data.checked_village.findings
+    errors = [finding for finding in findings if finding.is_error]
     return BuiltSite(
         source_digest=source_digest(digest, timeline.logged),
         as_of=village_data.checked_village.as_of,
         valid_until=_valid_until(village_data),
         summary=pack_summary(village_data.village, details, village_data.checked_village.as_of),
-        errors=[masked(finding) for finding in findings if finding.is_error],
+        errors=list(map(masked, with_record_forms(errors, village_data.config))),
         warnings=leaks + sum(not finding.is_error for finding in findings),
         reminders=[masked(finding) for finding in findings if finding.code in _PRINTED_WARNINGS],
         privacy_warnings=leaks,

@@ -13,7 +13,7 @@ from generator.core.config.catalogue.describe_field import is_form_comment, with
 from generator.core.config.strict_yaml.yaml_causes import CHINESE_COLON
 from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.config.strict_yaml.yaml_result import YamlProblem, YamlText
-from generator.core.language import join_list, translate_message
+from generator.core.language import translate_message
 from generator.core.values.conflict_markers import without_markers
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import TableSchema
@@ -260,7 +260,7 @@ def _read_tables(
     ]
     if not isinstance(document.value, dict):
         if not document.problems:
-            findings.append(Finding.of("document-empty", Place(file), fields=join_list([*names, *parts])))
+            findings.append(Finding.of("document-empty", Place(file)))
         return Table.empty(head.schema), {}, findings
     schemas = {name: reader.schema for name, reader in parts.items()}
     main = main_list(schemas)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+import shlex
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -13,7 +14,7 @@ from pathlib import Path
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.folder_names import item_of_folder
 from generator.core.config.permissions import BANK_FOLDER, BANK_MARKS
-from generator.core.language import _, translate_message
+from generator.core.language import _
 from generator.core.system.clutter import is_hidden_or_clutter
 from generator.core.system.shown_names import mask_digits, printable
 from generator.core.values.finding import Finding, Place
@@ -23,7 +24,7 @@ from generator.core.values.resource import MAPPING_FILE, WORDS
 from generator.core.values.village import Contact, Township, Village
 from generator.read.folders.guest_tables import is_guest
 from generator.read.folders.shown_files import ShownFiles
-from generator.read.folders.source_file import SourceFile, read_bytes
+from generator.read.folders.source_file import SourceFile
 from generator.read.folders.stored_files import (
     COMMITMENT_SUFFIX,
     CONTENT_README,
@@ -426,31 +427,12 @@ def _list_folder_findings(
     entries: Iterable[os.DirEntry[str]], item: str, display_path: str, config: CountyConfig
 ) -> Iterator[Finding]:
     """Yield the errors of the files, other than totals, in the public folder of an item that lists people."""
-    from generator.core.language.findings.privacy_findings import IN_LIST_FOLDER
-    from generator.read.folders.list_folder import is_known_list, refusal_of
-
-    guest = config.catalogue.guest_of(item)
-    totals = guest.schema if guest else None
-    has_list = False
+    title = config.catalogue.versions[item][-1].title
     for entry in entries:
-        if entry.name.endswith(COMMITMENT_SUFFIX):
-            continue
-        path = f"{display_path}/{printable(entry.name)}"
-        read = read_bytes(entry.path, path) if format_of(entry.name) in TABLE_FORMATS else None
-        if not isinstance(read, bytes):
-            yield _unread_file(Place(path), IN_LIST_FOLDER)
-        elif is_known_list(entry.name, read, totals):
-            has_list = True
-        else:
-            refusal = refusal_of(entry.name, read, totals)
-            yield _unread_file(Place(path, refusal.line, refusal.column or None), refusal.advice)
-    if has_list:
-        title = config.catalogue.versions[item][-1].title
-        yield Finding.of("item-must-be-private", Place(display_path), item=title)
-
-
-def _unread_file(place: Place, advice: str) -> Finding:
-    return replace(Finding.of("private-unread-file", place), hint=translate_message(advice))
+        if not entry.name.endswith(COMMITMENT_SUFFIX):
+            path = f"{display_path}/{printable(entry.name)}"
+            file = shlex.quote(mask_digits(path))
+            yield Finding.of("item-must-be-private", Place(path), item=title, file=file)
 
 
 def placed(file: SourceFile, config: CountyConfig) -> SourceFile:

@@ -27,20 +27,14 @@ def is_count(field: Field) -> bool:
     return field.unit in COUNTED_UNITS or field.role == "count"
 
 
-def totals_rows(
-    content: bytes, schema: TableSchema, *, lead_heading: str = ""
-) -> list[list[tuple[Field | None, str]]] | None:
+def totals_rows(content: bytes, schema: TableSchema) -> list[list[tuple[Field | None, str]]] | None:
     """Return the non-empty cells of each row with their fields; None if this is not a table of totals.
 
     In a table of totals, every heading belongs to ``schema`` or is for officers, and one column counts
-    households or persons. The header row and the officers' cells are left out. ``lead_heading`` is a further
-    heading for the column of subsidies.
+    households or persons. The header row and the officers' cells are left out.
     """
     rows, start = headed_rows(content)
     labels = [label.strip() for label in rows[start]] if rows else []
-    if lead_heading:
-        lead = schema.name_of("lead") or ""
-        labels = [lead if label.lower() == lead_heading else label for label in labels]
     rows[start : start + 1] = [[]]
     fields = list(map(Vocabulary(schema).field_called, labels))
     others = _other_headings(labels, schema)
@@ -69,13 +63,6 @@ def headed_rows(content: bytes) -> tuple[list[list[str]], int]:
         return listed_rows(rows), start
     except csv.Error:
         return [], 0
-
-
-def unknown_headings(labels: Sequence[str], schema: TableSchema) -> list[str]:
-    """Return the headings that a table of totals cannot have."""
-    others = _other_headings(labels, schema)
-    of_officers = _officers_headings(others)
-    return [label for label in others if label not in of_officers]
 
 
 def _other_headings(labels: Sequence[str], schema: TableSchema) -> list[str]:

@@ -60,7 +60,7 @@ def committed_tables(
     """
     names = [field.name for field in vocabulary.schema.columns_of(())]
     if not _SEPARATOR_LINE.sub("", text).strip(f'{SEPARATORS}"\r\n \u3000'):
-        raise TextProblem("file-empty", None, {"header": "，".join(names)})
+        raise TextProblem("file-empty", None, {})
     grid, matches = committed_grid(text, vocabulary.field_called, len(names), limits)
     if pages := account_headings(grid, vocabulary):
         return grid, cut_tables(grid, pages, names_other_side)
@@ -71,7 +71,7 @@ def committed_tables(
     if not headings and any(map(vocabulary.field_called, row_texts(grid, first))):
         headings = list(filter(None, [heading_at(grid, first, 1)]))
     if not headings:
-        raise TextProblem("header-absent", first + 1, {"columns": ",".join(names)})
+        raise TextProblem("header-absent", first + 1, {})
     if row_texts(grid, headings[0].row) == names:
         # The schema's own header is one row deep, even if the first record looks like a row of column
         # numbers.

@@ -19,11 +19,13 @@ _NO_NAME_AT_DESK = N_(
     "Delete this detail. If the same text names the person, you can instead replace the name with “(name withheld)”. If this is not about a person, or it must be public, tell the county"
 )
 _MASK = N_("Use the same format for the whole column, or delete the column")
-MOVE_LIST = N_(
-    "Run cunwu import --display FILE to move the list to the private repository, write its commitment and register its display period, then commit. Grants to organisations belong in a public table: enter them in the ledger, or ask the county to add an item for them. If the file has already been pushed, ask the administrator to run cunwu privacy purge --file"
+_MOVE_LIST = N_(
+    "Run cunwu import --display {file} to move the list to the private repository, then commit. Grants to "
+    "organisations belong in the ledger. If the file was pushed, ask the administrator to purge it"
 )
-MOVE_NAMED_LIST = N_(
-    "Run cunwu import --display {file} to move the list to the private repository, write its commitment and register its display period, then commit. Grants to organisations belong in a public table: enter them in the ledger, or ask the county to add an item for them. If the file has already been pushed, ask the administrator to run cunwu privacy purge --file"
+STRAY_NAMES = N_(
+    "Move the names to the field in which they are published, or delete them. "
+    "If they must stay, add the file to site_config/privacy_allow.yaml"
 )
 REMOVE_NAMES = N_(
     "Delete the names, or keep the file outside the repository. If these are officers, give each one's post. If the names must be public, add the file to site_config/privacy_allow.yaml"
@@ -39,16 +41,9 @@ LEFT_BEHIND = N_(
     "An editor or the operating system left this file behind. Take it out of the commit with git rm --cached FILE"
 )
 IN_LIST_FOLDER = N_(
-    "Write subsidy totals as CSV or as a YAML list of entries, with the columns scheme (not name), "
-    "households and amount. To publish a list of recipients, save it outside the repository as CSV "
-    "or Excel, and run cunwu import --display FILE"
+    "If the file lists recipients, run cunwu import --display {file} to move it to the private repository. "
+    "Otherwise rewrite it as a table of totals, or delete it"
 )
-TOTALS_COLUMN = N_(
-    "Subsidy totals cannot have this column. Give it the heading that it means, such as scheme, round, "
-    "households, recipients, amount or remarks, or else delete it"
-)
-TOTALS_COUNT = N_("Subsidy totals must say how many were paid. Add a column households, people or recipients")
-EMPTY_IN_LIST_FOLDER = N_("The file is empty. Delete it")
 IF_PEOPLE_STORED = N_(
     "These names are already in the history, so they block nothing. Delete them, then ask the administrator to remove them from the history with cunwu privacy purge"
 )
@@ -154,7 +149,8 @@ KINDS: dict[str, Wording] = {
         N_(
             "This is a list of people. It cannot be committed to the public repository, because the names would stay in the history after the list expires"
         ),
-        MOVE_LIST,
+        _MOVE_LIST,
+        example="subsidy/2026Q1.csv | file=content/qingxi/qingshi/subsidy/2026Q1.csv",
         at_desk=N_("The table does not need to be changed; report this to the county"),
     ),
     "unread-file": Wording(
@@ -168,11 +164,13 @@ KINDS: dict[str, Wording] = {
     ),
     "party-column": Wording(
         N_(
-            "A column that names private individuals, such as payees, cannot be committed to the public repository, because names cannot be removed from its history"
+            "These names are not in a field that the site shows. They cannot be committed to the public repository, because names cannot be removed from its history"
         ),
         N_(
-            "Move the file, such as a bank's export, out of the repository and run cunwu import FILE, which leaves this column out of the public record. If it was pushed, have the administrator run cunwu privacy purge"
+            "Delete the column. Or move the file to the folder above the repository, and run {command} "
+            "to leave the column out of the public record. If it was pushed, ask the administrator to purge it"
         ),
+        example="finance/2026-02.csv | command=cunwu import ../2026-02.csv --village qingshi --item finance",
         at_desk=N_("The table does not need to be changed; report this to the county"),
     ),
     "birth-date": Wording(

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from generator.core.language.finding_kinds import AMOUNT_DOUBT, CONDUCT, NOTICE, ROW_DOUBT, TEXT_DOUBT
-from generator.core.language.findings.privacy_findings import MOVE_LIST
+from generator.core.language.findings.privacy_findings import IN_LIST_FOLDER
 from generator.core.language.translate import N_, NN_, Wording
 
+# The advice for a file whose layout was not understood. Reports print the form below it.
+REWRITE = N_("Rewrite the file in the form of its item")
 RENEW_COMMITMENT = N_(
     "Check the list, then start a correction at the desk. If the list is correct, submit it unchanged and have a reviewer sign it. If the county does not require sign-off, you can instead run cunwu import --display FILE or cunwu privacy seal"
 )
@@ -46,9 +48,9 @@ RECORDS: dict[str, Wording] = {
     "file-empty": Wording(
         N_("The file is empty"),
         N_(
-            "Put the header in the first row ({header}) and the data below it. If there is nothing to report, delete this file and enter “Nothing this period” in the register"
+            "Fill it in. If there is nothing to report, delete this file and enter “Nothing this period” in the register"
         ),
-        example="finance/2026-02.csv | header=序号，日期，凭证号，摘要，主体，账户，类别，收入，支出，结余，备注",
+        example="finance/2026-02.csv",
     ),
     "file-type": Wording(
         N_("Files for “{item}” must end in .{suffix}"),
@@ -105,15 +107,17 @@ RECORDS: dict[str, Wording] = {
     "item-unknown": Wording(
         N_("There is no disclosure item “{folder}”; the files in this folder were not read"),
         N_(
-            "Rename the folder to one of the codes listed by cunwu items; for a new item, write its schema first"
+            "Rename the folder to finance, subsidy, election, village_rules or another code that cunwu items lists; "
+            "for a new item, write its schema first"
         ),
         example="fishpond | folder=fishpond",
     ),
     "item-must-be-private": Wording(
-        N_("“{item}” was not read, because it lists people's names and is not allowed in the public folder"),
-        MOVE_LIST,
+        N_("This file was not read: “{item}” lists people, so its public folder may hold only totals"),
+        IN_LIST_FOLDER,
         at_desk=N_("The table does not need to be changed; report this to the county"),
-        example="subsidy | item=补贴发放",
+        example="subsidy/2026Q1--elderly.csv | item=补贴发放 "
+        "| file=content/qingxi/qingshi/subsidy/2026Q1--elderly.csv",
     ),
     "item-must-be-public": Wording(
         N_("“{item}” is a public item but is in the private folder, so it was not read"),
@@ -287,17 +291,13 @@ RECORDS: dict[str, Wording] = {
     ),
     "header-absent": Wording(
         N_("No header row was found"),
-        N_(
-            "Add a header row above the data: {columns}. If the table uses a different layout, move the file out of the repository and use cunwu import"
-        ),
+        REWRITE,
         at_desk=N_("Submit the original sheet here again"),
-        example="finance/2026-02.csv 第 1 行 | columns=序号,日期,凭证号,摘要,主体,账户,类别,收入,支出,结余,备注",
+        example="finance/2026-02.csv 第 1 行",
     ),
     "header-missing": Wording(
         N_("The header has no “{column}” column"),
-        N_(
-            "Add “{column}”. If the table uses a different layout, move the file out of the repository and use cunwu import"
-        ),
+        REWRITE,
         at_desk=N_("Submit the original sheet here again"),
         example="finance/2026-02.csv 第 1 行「日期」 | column=日期",
     ),
@@ -352,9 +352,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "header-duplicate": Wording(
         N_("“{column}” appears more than once in the header row"),
-        N_(
-            "Keep only one. If the table uses a different layout, move the file out of the repository and use cunwu import"
-        ),
+        N_("Keep only one"),
         at_desk=N_("Submit the original sheet here again"),
         example="finance/2026-02.csv 第 1 行「摘要」 | column=摘要",
     ),
@@ -443,7 +441,8 @@ RECORDS: dict[str, Wording] = {
     "statement-row": Wording(
         N_("It is unclear whether this row is income, an expense, a total or a balance"),
         N_(
-            "List the items under Income and Expenses, with Total income and Total expenses; call the balances Opening balance and Closing balance"
+            "If it is a total or a surplus, check its figure. Call a balance of money Opening balance or Closing "
+            "balance, and mark each other row as Income or Expense"
         ),
         example="finance_summary/2025Q4.csv 第 2 行「金额」",
     ),
@@ -877,10 +876,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "yaml-table": Wording(
         N_("This cannot be read as a table: {what}"),
-        N_(
-            "Write all entries in one list. Begin each entry on a new line with “- ”, and give it "
-            "one “column: value” for each cell. You can also save the table as CSV"
-        ),
+        REWRITE,
         example="finance/2026-03.yaml 第 3 行 | what=这一格里又套了列表或别的栏目",
     ),
     "yaml-amount": Wording(
@@ -902,13 +898,13 @@ RECORDS: dict[str, Wording] = {
         example="notice/2026-02-20.yaml 第 4 行",
     ),
     "document-empty": Wording(
-        N_("The content is empty or is not in the form “name: value”"),
-        N_("It should contain: {fields}"),
-        example="notice/2026-02-20.yaml | fields=标题、日期、发布、文号、截止日、举行日、变更、正文",
+        N_("The content is empty, or its layout was not understood"),
+        REWRITE,
+        example="notice/2026-02-20.yaml",
     ),
     "key-unknown": Wording(
         N_("“{key}” is not recognised"),
-        N_("Check the spelling. Expected: {known}"),
+        N_("Rename it if it means “{known}”, or else delete it"),
         example="election/2026-02-08.yaml 第 8 行「应先」 | key=应先 | known=应选",
     ),
     "list-misspelt": Wording(
@@ -923,9 +919,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "tally-layout": Wording(
         N_("The candidates and their votes could not be found in this table"),
-        N_(
-            "Write the header “Name,Post,Votes,Result”, and below it one row for each candidate, such as “Zhou Jia,Chair,421,elected”"
-        ),
+        REWRITE,
         example="election/2026-02-09.csv 第 1 行",
     ),
     "outgoing-unnamed": Wording(
@@ -1070,7 +1064,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "part-shape": Wording(
         N_("“{part}” should be a list of entries"),
-        N_("Begin each entry with “- ”, and write its fields as “name: value”"),
+        REWRITE,
         example="election/2026-02-08.yaml 第 7 行「职数」 | part=职数",
     ),
     # Conflicts between villages

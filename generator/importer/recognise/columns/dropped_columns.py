@@ -28,6 +28,7 @@ from generator.importer.recognise.meanings.payment_states import (
 from generator.importer.recognise.meanings.remark_meanings import report_remarks
 from generator.importer.recognise.row_batches import DAY_OF_PAYING
 from generator.read.formats.cells.amounts import read_amount
+from generator.read.formats.cells.counted_units import rate_units
 from generator.read.formats.cells.grid import Grid, text_cell
 from generator.read.formats.cells.header_names import Vocabulary, is_serial
 from generator.read.formats.cells.normalise_label import folded, normalise_label
@@ -106,7 +107,7 @@ def _supplement_hints(draft: BlockDraft, label: HeadingLabel) -> dict[str, str]:
     """Return how to prove that a list's unexplained money was paid; nothing for any other column."""
     if not (draft.is_of_payments and _is_unexplained_money(draft, label)) or not may_be_part(draft, label):
         return {}
-    if DEDUCTED.search(label.lower) or TOTAL.search(label.lower):
+    if DEDUCTED.search(label.lower) or TOTAL.search(label.lower) or rate_units(label.text):
         return {}
     return {
         "option_hint": _(
@@ -191,6 +192,8 @@ def _significant_content(draft: BlockDraft, label: HeadingLabel) -> str:
         accounts = {account_named(text) for text in draft.cells.texts(label).values()}
         if accounts == {"现金", "银行"} and draft.in_role("account") is None:
             return _("two accounts, cash and bank")
+    if draft.is_of_payments and _is_unexplained_money(draft, label) and rate_units(label.text):
+        return _("a rate that does not give the amounts")
     if (draft.is_of_payments or draft.vocabulary.sides) and _is_unexplained_money(draft, label):
         return _("amounts that do not add up with the other columns")
     is_register = not draft.is_of_payments and not draft.vocabulary.sides

@@ -14,12 +14,14 @@ from generator.importer.recognise.table_identity import (
 from generator.privacy.scan.admission.named_totals import lists_persons
 from generator.read.documents.document_keys import main_list, role_for
 from generator.read.folders.find_files import LEDGER
+from generator.read.formats.cells.amounts import read_amount
 from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.header_names import Vocabulary, is_serial
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.title_dates import longest_names
 from generator.read.formats.csv_text import format_csv
 from generator.read.grids.accounts.account_columns import heading_of_accounts
+from generator.read.grids.columns.single_amount import mark_of
 from generator.read.grids.heading.header_rows import Heading, best_heading
 
 # Rows among which the heading of a form is looked for.
@@ -55,14 +57,30 @@ def recognise_item(
         top_rows = [[cell.text for cell in row] for row in grid.rows[:TITLE_ROWS]]
         if tally := item_of_tally(county_index, top_rows):
             return tally, ""
-        if error.code == "sheet-item-unknown" and _is_cash_beside_bank(county_index, grid):
+        if error.code == "sheet-item-unknown" and _has_ledger_shape(county_index, grid):
             return LEDGER, ""
         raise error
 
 
-def _is_cash_beside_bank(county_index: CountyIndex, grid: Grid) -> bool:
-    versions = county_index.items.get(LEDGER, ())
-    return bool(versions) and heading_of_accounts(grid, Vocabulary(versions[-1].schema)) is not None
+def _has_ledger_shape(county_index: CountyIndex, grid: Grid) -> bool:
+    """Return whether a sheet has cash beside bank, or dated amounts whose sides its rows tell apart."""
+    if LEDGER not in county_index.items:
+        return False
+    vocabulary = Vocabulary(county_index.items[LEDGER][-1].schema)
+    if heading_of_accounts(grid, vocabulary) is not None:
+        return True
+    heading, _matches = best_heading(grid, vocabulary, within=TITLE_ROWS)
+    if heading is None:
+        return False
+    fields = (vocabulary.field_of(label.upper, label.lower) for label in heading.labels)
+    roles = {field.role for field in fields if field}
+    amounts = [label.column for label in heading.labels if vocabulary.is_amount(label.lower)]
+    if not {"date", "lead"} <= roles or len(amounts) != 1:
+        return False
+    rows = grid.rows[heading.row + heading.depth :]
+    marks = {mark_of(vocabulary.glossary.label(cell.text)) for row in rows for cell in row}
+    signs = {amount.number < 0 for row in rows if (amount := read_amount(row[amounts[0]].text))}
+    return not marks.isdisjoint(("income", "expense")) or len(signs) > 1
 
 
 def item_of_tally(county_index: CountyIndex, rows: Sequence[Sequence[str]]) -> str:

@@ -9,10 +9,12 @@ from typing import NamedTuple
 
 from generator.core.language.findings.privacy_findings import (
     IN_ITEM_FOLDER,
+    IN_LIST_FOLDER,
     LEFT_BEHIND,
     NAME_AMONG_TOTALS,
     NAMED_ENTRIES,
     REMOVE_NAMES,
+    STRAY_NAMES,
 )
 from generator.core.system.clutter import is_clutter
 from generator.core.values.publication_log import NAME as LOG
@@ -93,7 +95,6 @@ class Admission:
         if placement.use is not Use.AMONG_LISTS and not (totals and placement.use is Use.RECORD):
             return None
         from generator.privacy.scan.admission.named_totals import named_row
-        from generator.read.folders.list_folder import refusal_of
         from generator.read.folders.totals_table import totals_rows
 
         name = posixpath.basename(path)
@@ -105,8 +106,7 @@ class Admission:
         for column in people_columns(file_lines(name, content), _excuses_nothing):
             if column.is_list or column.has_figures:
                 return Objection(PERSON_LIST, column.line, column.heading, is_absolute=True)
-        refusal = refusal_of(name, content, totals)
-        return Objection(UNREAD_FILE, refusal.line, refusal.column, is_absolute=True, advice=refusal.advice)
+        return Objection(UNREAD_FILE, is_absolute=True, advice=IN_LIST_FOLDER)
 
     def _people(self, path: str, content: bytes, placement: Placement) -> Iterator[Objection]:
         suffix = format_of(path)
@@ -132,8 +132,10 @@ class Admission:
         kind = PARTY_COLUMN if is_record else PERSON_LIST
         # Only a table can be imported as a list.
         advice = "" if is_table else REMOVE_NAMES
+        if is_table and placement.use is Use.RECORD and versions[-1].is_document:
+            advice = STRAY_NAMES
         for heading in headings:
-            yield Objection(kind, column=heading, is_absolute=True)
+            yield Objection(kind, column=heading, is_absolute=True, advice=advice)
         for column in columns:
             if column.heading not in headings:
                 yield Objection(kind, column.line, column.heading, column.names, advice=advice)

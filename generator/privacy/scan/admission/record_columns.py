@@ -21,6 +21,7 @@ from generator.privacy.scan.admission.schema_file import SchemaFile, heading_wor
 from generator.read.formats.cells.amounts import is_nothing, read_amount
 from generator.read.formats.cells.header_names import SERIAL
 from generator.read.formats.cells.party_headings import ANY_NAME, names_private_party
+from generator.read.tables.posts import is_bare_post, standard_post
 
 _HEAD_ROWS = 60
 _LONGEST_HEADING = 30
@@ -59,6 +60,9 @@ class RecordColumns:
             if self._holds_figures(heading):
                 return False
             if any(schema.is_for_office_use(heading) for schema in self._versions):
+                return True
+            if self._versions[-1].has_candidates and _is_post(heading):
+                # The reader publishes the names below a post as its candidates.
                 return True
             return self.has_column(heading) and is_of_item()
 
@@ -107,6 +111,10 @@ class RecordColumns:
         from generator.read.documents.elections.stations import is_station_heading
 
         return is_station_heading(heading)
+
+
+def _is_post(heading: str) -> bool:
+    return is_bare_post(standard_post(heading.removesuffix("s")))
 
 
 def _is_as_short_as_a_name(cell: str) -> bool:

@@ -68,6 +68,13 @@ class SchemaFile:
         roles = [field.get("role") for field in fields_of(self.written)]
         return "income" in roles and "expense" in roles
 
+    @cached_property
+    def has_candidates(self) -> bool:
+        """Return whether the item is a document with a list of candidates."""
+        parts = mapping_at(self.written, "parts")
+        fields = (field for name in parts for field in fields_of(mapping_at(parts, name)))
+        return any(field.get("role") == "candidate" for field in fields)
+
     @property
     def is_document(self) -> bool:
         """Return whether the item's records are documents, and not tables."""

@@ -78,7 +78,8 @@ def _group_by_kind(lines: Sequence[StatementLine]) -> dict[str, list[StatementLi
 def _remove_net_results(kinds: Mapping[str, list[StatementLine]], net: Decimal) -> list[Fault]:
     """Remove each supposed closing balance that is really ``net``, the income minus the expense.
 
-    Without an opening balance, an ambiguously labelled figure must equal ``net``. Return those that do not.
+    Without an opening balance, an ambiguously labelled figure that differs from ``net`` may be a mistake or
+    the money held. Return those figures as unclassified.
     """
     faults: list[Fault] = []
     ambiguous = [line for line in kinds[CLOSING] if line.is_sum and not _MONEY_HELD.search(line.label)]
@@ -86,7 +87,7 @@ def _remove_net_results(kinds: Mapping[str, list[StatementLine]], net: Decimal) 
         if line.amount == net:
             kinds[CLOSING].remove(line)
         elif not kinds[OPENING]:
-            faults.append((line, net))
+            faults.append((line, None))
     return faults
 
 
