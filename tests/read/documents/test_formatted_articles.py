@@ -46,7 +46,8 @@ def test_other_marks_stay_text(tmp_path, text: str):
 
     (record,) = county.book(TODAY).items["village_rules"]
 
-    assert list(record.parts["条款"].texts["内容"]) == [text]
+    # Pages narrow the marks of English text, but the log digests the reading itself.
+    assert list((record.digested or record).parts["条款"].texts["内容"]) == [text]
 
 
 @pytest.mark.parametrize(
@@ -67,4 +68,5 @@ def test_a_published_article_keeps_its_wording(tmp_path, article: str, edition: 
 
     (record,) = county.book(TODAY).items["village_rules"]
 
-    assert list(record.parts["条款"].texts["内容"]) == [text]
+    # Pages narrow the marks of English text, but the log digests the reading itself.
+    assert list((record.digested or record).parts["条款"].texts["内容"]) == [text]
