@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from hypothesis import settings
-from hypothesis.internal.conjecture import providers
+from hypothesis.internal.conjecture.providers import HypothesisProvider
 from hypothesis.internal.constants_ast import Constants
 
 _SOAK, _QUICK = 100, 25
@@ -16,9 +16,7 @@ def load_profiles() -> None:
     settings.register_profile("quick", deadline=None, max_examples=_QUICK, derandomize=True)
     settings.load_profile("quick")
     # Hypothesis draws constants from the modules imported so far, which depend on the tests run before.
-    providers.HypothesisProvider._local_constants = Constants()
-    # Its pytest plugin would still parse thousands of modules to find them.
-    providers._get_local_constants = Constants
+    HypothesisProvider._local_constants = Constants()
 
 
 def scaled(in_soak: int) -> int:
