@@ -31,8 +31,8 @@ MISTAKES = {
     "election/2026-09-21.yaml": (ELECTION.replace("not elected", "maybe"), "allowed: elected, Not elected"),
     "village_rules/2026.yaml": (RULES.replace("articles", "artcles"), "Rename it to “articles”"),
     "subsidy/2026Q2.csv": ("scheme,households,amount\nGrain,ten,500\n", "row 2 “households”"),
-    "subsidies/2026Q3.csv": ("", "Did you mean subsidy/?"),
-    "rules/2026.yaml": (RULES, "Did you mean village_rules/?"),
+    "subsidys/2026Q3.csv": ("", "Did you mean subsidy/?"),
+    "vilage_rules/2026.yaml": (RULES, "Did you mean village_rules/?"),
 }
 
 
