@@ -32,12 +32,10 @@ from generator.render.parts.links import ListLink
 from generator.render.renderer import Renderer
 from generator.render.search.answer_index import answers_file
 from generator.render.search.village_search import (
-    english_index_files,
     index_files,
     search_entry,
     search_page,
     titles_file,
-    translated_file,
 )
 from generator.render.village.calendar_page import (
     calendar_file,
@@ -140,7 +138,6 @@ def _main_site(
         pictures = tuple(thing_pictures(village_data))
         index = (
             *index_files(village_data, pages),
-            *english_index_files(village_data, pages),
             answers_file(village_data),
             titles_file(village_data, downloads.digests),
         )
@@ -228,9 +225,9 @@ def _translated_site(
     """Return the site in a further language, which has only the files that differ by language."""
     pages = _pages(village_data, renderer, villages, downloads)
     files = (
-        translated_file(village_data, downloads.digests, pages),
+        titles_file(village_data, downloads.digests),
         answers_file(village_data),
-        *english_index_files(village_data, pages),
+        *index_files(village_data, pages),
         *village_sitemap(village_data, pages),
     )
     return Site(site_name(village_data), village_data.url, _nav(village_data), pages, files)

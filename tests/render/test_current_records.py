@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from datetime import date
 
 import pytest
@@ -132,14 +131,12 @@ def test_a_township_vouches_for_no_village_of_which_it_does_not_know(fields, unb
     villages += [packed(slug="b", name="乙村", **fields)] if fields else []
     renderer = Renderer(ROOT / "site_config" / "theme")
 
-    [(_url, make), searched] = township_pages(Township("yunxi", "云溪镇", ""), villages, renderer, unbuilt)
+    [(_url, make)] = township_pages(Township("yunxi", "云溪镇", ""), villages, renderer, unbuilt)
     text = Parsed(make().content).text.partition("没有按时公开的")[2]
 
     assert "乙村" in text
     assert doubt in text
     assert "其余的村没有逾期或迟公开的。" in text
-    assert doubt in searched.content.decode()
-    assert "没有逾期" not in searched.content.decode()
 
 
 def test_a_township_names_a_village_whose_ledger_lacks_and_has_no_deadline():
@@ -150,16 +147,14 @@ def test_a_township_names_a_village_whose_ledger_lacks_and_has_no_deadline():
     ]
     renderer, township = Renderer(ROOT / "site_config" / "theme"), Township("yunxi", "云溪镇", "")
 
-    [(_url, make), searched] = township_pages(township, villages, renderer, {})
-    [(_url, make_alone), _searched] = township_pages(township, villages[1:], renderer, {})
-    text, answer = Parsed(make().content).text.partition("没有按时公开的")[2], json.loads(searched.content)[0]
+    [(_url, make)] = township_pages(township, villages, renderer, {})
+    [(_url, make_alone)] = township_pages(township, villages[1:], renderer, {})
+    text = Parsed(make().content).text.partition("没有按时公开的")[2]
 
     assert "乙村" in text
     assert "2026年3月" in text
     assert "其余的村没有逾期" in text
     assert "9" not in text
-    assert answer["sentence"] == "云溪镇各村里，有该公开、还没公开的是乙村。"
-    assert answer["lines"][0][3] == "../b/calendar/"
     assert "没有逾期" not in make_alone().content
 
 
@@ -168,8 +163,8 @@ def test_a_township_page_omits_postings_where_they_are_optional():
     township = Township("yunxi", "云溪镇", "")
     renderer = Renderer(ROOT / "site_config" / "theme")
 
-    [(_url, make), searched] = township_pages(township, villages, renderer, {}, requires_register=False)
+    [(_url, make)] = township_pages(township, villages, renderer, {}, requires_register=False)
     text = Parsed(make().content).text
 
     assert "没有逾期的。" in text
-    assert "没有登记" not in text + searched.content.decode()
+    assert "没有登记" not in text

@@ -78,15 +78,6 @@ class SentenceVariants(NamedTuple):
     nameless: str = ""
 
 
-class SearchTerms(NamedTuple):
-    """The words besides ``Answer.asked`` that lead to an answer in search."""
-
-    # Further ways of asking in English. Search uses one only for a question that has all of its words.
-    english: tuple[str, ...] = ()
-    # The people in office whom the answer names, and whose names lead to it in search.
-    holders: tuple[str, ...] = ()
-
-
 class Answer(NamedTuple):
     """The records' answer to one question, in the language of the page.
 
@@ -132,8 +123,6 @@ class Answer(NamedTuple):
     is_outgoing: bool = False
     # Further sentences with other figures.
     details: tuple[str, ...] = ()
-    # Why a year is not compared with the one before. Search shows this when asked for the comparison.
-    uncompared: str = ""
     # A shorter text that a card prints instead of the sentence. If there is none, a card with a main figure
     # prints just the figure, and any other card prints the whole sentence.
     brief: str | None = None
@@ -156,7 +145,18 @@ class Answer(NamedTuple):
     dateline: str = ""
     # The owners whose money a balance is, if it is not the village's. The ``span`` names them too.
     only_owners: tuple[str, ...] = ()
-    search: SearchTerms = SearchTerms()
+    # The owners whose books the figures cover; none if the records name no owner.
+    owners: tuple[str, ...] = ()
+
+    @property
+    def rule(self) -> str:
+        """Return the kind of answer. A ``name`` has the form rule/subject@period."""
+        return self.name.partition("@")[0].partition("/")[0]
+
+    @property
+    def subject(self) -> str:
+        """Return the category or owner in the answer's ``name``; "" if it has none."""
+        return self.name.partition("/")[2].removesuffix(f"@{self.end.year}")
 
     def noting(self, remarks: Iterable[str]) -> Answer:
         """Return the answer with the doubts and omissions among ``remarks``, and a note unless it has one."""

@@ -27,13 +27,14 @@ from generator.render.data.item_coverage import item_coverage
 from generator.render.data.money_sums import MoneySums
 from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import YUAN, money_text
+from generator.render.parts.owner_scope import states_owners
 from generator.subjects.finance.totals import SIDES
 from generator.subjects.finance.village_balance import VillageBalance, by_entity
 
 _LARGEST = 5
 # The names of the answers that add up all income or all spending, each with the sides that it reports.
 _SUMS: dict[str, Sequence[str]] = {
-    **dict.fromkeys(("month", "year", "part_of_year", "income", "entity_income"), SIDES),
+    **dict.fromkeys(("month", "year", "part_of_year", "income", "entity_income", "entity_month"), SIDES),
     **dict.fromkeys(("spending", "entity_spending", "large", "largest", "year_largest"), SIDES[1:]),
 }
 
@@ -44,10 +45,15 @@ def money_line(label: str, value: Decimal, note: str = "", url: str = "") -> Ans
 
 def flows_sentence(sums: MoneySums) -> str:
     """Return the sentence on what came in and what went out."""
+    return flows_text(sums, sums.total("income"), sums.total("expense"))
+
+
+def flows_text(sums: MoneySums, income: Decimal, expense: Decimal) -> str:
+    """Return the ``flows_sentence`` for a part of ``sums``."""
     wording = sums.choose(
         _("income was {income} and spending {expense}."), _("{income} came in and {expense} went out.")
     )
-    return wording.format(income=money_text(sums.total("income")), expense=money_text(sums.total("expense")))
+    return wording.format(income=money_text(income), expense=money_text(expense))
 
 
 class Ledgers:
@@ -91,10 +97,19 @@ class Ledgers:
         rows = [(category, sum(shares.values(), ZERO), shares) for category, shares in sums.items()]
         return sorted(rows, key=lambda row: (-row[1], row[0]))
 
-    def category_lines(self, side: str) -> tuple[AnswerLine, ...]:
-        """Return a line for each category of income or expense that has a sum."""
-        sums = ((translate_term(name), value) for name, value, _shares in self.by_category(side) if value)
-        return tuple(money_line(name or _("Not given"), value) for name, value in sums)
+    def category_lines(self, side: str, entity: str = "") -> tuple[AnswerLine, ...]:
+        """Return a line for each category of income or expense that has a sum, in all books or in one."""
+        sums = {
+            name: shares.get(entity, ZERO) if entity else total
+            for name, total, shares in self.by_category(side)
+        }
+        names = sorted(filter(sums.get, sums), key=lambda name: -sums[name])
+        return tuple(money_line(translate_term(name) or _("Not given"), sums[name]) for name in names)
+
+    @cached_property
+    def owners(self) -> tuple[str, ...]:
+        """Return the entities that have books here; none if the ledgers name no entity."""
+        return tuple(self.by_entity("income")) if any(map(states_owners, self.resources)) else ()
 
     @cached_property
     def payments(self) -> list[Payment]:
@@ -157,6 +172,10 @@ class LedgerWording:
         entity = category if rule.startswith("entity") else ""
         sides = _SUMS.get(rule, ())
         passing = [amount for amount in passing_sums(self.sums.summaries, entity) if amount[0] in sides]
+        owners = (entity,) if entity else self.books.owners
+        if owners and rule in ("balance", "account_balance"):
+            # A balance includes the books that are carried over without a table in this period.
+            owners = tuple(self.books.closings())
         is_incoming = "balance" in rule or "income" in rule
         answer = Answer(
             item=base.item,
@@ -173,6 +192,7 @@ class LedgerWording:
             unit=YUAN if value is not None else "",
             is_outgoing=not is_incoming,
             variants=SentenceVariants(undated=text),
+            owners=owners,
         )
         return answer.noting((*base.remarks, *passing_remarks(passing)))
 

@@ -31,8 +31,6 @@ _FUNDS = "special_funds"
 _STATED_SOURCE = "资金来源"
 _PURPOSE = "指定用途"
 _GIVER = "来源"
-# What follows a project's name in a search: "where is its money from", "who paid", "source of funds".
-_ASKED = ("的钱是哪来的", "是谁出的钱", "资金来源")
 
 
 class Funding(NamedTuple):
@@ -80,11 +78,10 @@ def funding_answers(village_data: VillageData) -> Iterator[Answer]:
                 "Earmarked funds are linked to {project}, but the records do not show how much each one paid."
             )
         question = _("Where did the money for {project} come from?").format(project=project.title)
-        phrasings = [project.title + words for words in _ASKED]
         yield Answer(
             item=PROJECTS,
             name=f"{FUNDING}/{project.key}",
-            asked=(question, *phrasings),
+            asked=(question,),
             sentence=sentence.format(project=project.title, source=funding.stated.rstrip("。.")),
             span=lead.span,
             start=lead.start,

@@ -13,7 +13,6 @@ page, such as a project. A "nil declaration" says that a period had nothing to r
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
-from datetime import timedelta
 from typing import TypeVarTuple
 
 from generator.check.calendar.obligations import ObligationStatus
@@ -58,7 +57,6 @@ from generator.render.answers.plain_answers import (
     nil_answer,
     rows_answer,
 )
-from generator.render.answers.post_names import names_of, tells_of_pay
 from generator.render.answers.remarks.in_force import not_yet_remark
 from generator.render.answers.remarks.later_records import later_records
 from generator.render.answers.remarks.repeats import restate_each_other
@@ -79,7 +77,6 @@ _EVENTS = 8
 _MONTHS = 24
 # Search covers this many years with all their categories.
 _DETAILED_YEARS = 2
-_A_YEAR = timedelta(days=365)
 _Facts = TypeVarTuple("_Facts")
 
 
@@ -401,10 +398,8 @@ def _searched(village_data: VillageData, item: DisclosureItem) -> Iterator[Answe
     elif item.cadence == "event":
         earlier = _earlier_events(village_data, item.name, now)
         yield from (answer._replace(url=url) for answer in earlier) if item.is_private else earlier
-    elif now and not item.is_private:
-        yield from _earlier_pay(village_data, item.name, now)
-        if item.entitlement is not None and item.entitlement.per_share:
-            yield from _earlier_dividend(village_data, item.name, now[0])
+    elif now and not item.is_private and item.entitlement is not None and item.entitlement.per_share:
+        yield from _earlier_dividend(village_data, item.name, now[0])
 
 
 def _earlier_ledgers(village_data: VillageData, item_name: str) -> Iterator[Answer]:
@@ -426,21 +421,6 @@ def _earlier_ledgers(village_data: VillageData, item_name: str) -> Iterator[Answ
             # Only the answers about one category or entity have a "/" in their name.
             if age < _DETAILED_YEARS or "/" not in answer.name:
                 yield _dated(answer, str(year))
-
-
-def _earlier_pay(village_data: VillageData, item_name: str, now: list[Answer]) -> Iterator[Answer]:
-    """Yield what the last twelve months paid to posts that later tables lack, each from its last table."""
-    answered = {answer.name.partition("@")[0] for answer in now}
-    for resource in reversed(village_data.items.get(item_name, ())):
-        rules = [rule for rule in resource.item.answers if tells_of_pay(resource.item, rule)]
-        is_recent = timedelta(0) < now[0].end - resource.period.end < _A_YEAR
-        if not (rules and is_recent and resource.path in village_data.tables):
-            continue
-        posts = {post for name in answered for post in names_of(name.partition("/")[2])}
-        for rule in (answer_rule for answer_rule in rules if answer_rule.name not in answered):
-            for answer in DeclaredAnswer(village_data, resource, rule).outdated_answers(posts):
-                answered.add(answer.name)
-                yield _dated(answer, resource.stem)
 
 
 def _earlier_dividend(village_data: VillageData, item_name: str, now: Answer) -> Iterator[Answer]:

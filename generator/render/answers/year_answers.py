@@ -23,7 +23,6 @@ from generator.render.answers.ledger_payments import LARGE, largest_unsorted, re
 from generator.render.answers.ledger_wording import (
     Ledgers,
     LedgerWording,
-    flows_sentence,
     money_line,
     with_shares,
 )
@@ -35,20 +34,17 @@ from generator.render.answers.time_spans import (
     bill_url,
     covered_days,
     covered_span,
-    dated,
     unfinished_gaps,
     year_gaps,
 )
 from generator.render.answers.year_comparison import (
     compare_with_last_year,
     finished_months,
-    no_year_before,
-    not_compared,
 )
 from generator.render.data.item_coverage import item_coverage
 from generator.render.data.ledger_summary import category_name
 from generator.render.data.village_data import VillageData
-from generator.render.parts.number_text import join_sentences, money_text
+from generator.render.parts.number_text import money_text
 
 _MOST_LINES = 12
 
@@ -128,9 +124,9 @@ def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator
     )
     wording = LedgerWording(books, base, {0: _("this year"), 1: _("last year")}.get(age, title))
     lead = wording.flows("year", title)
-    compared, remark = _against_last_year(village_data, item, year)
+    compared = _against_last_year(village_data, item, year)
     details = (*lead.details, compared) if compared else lead.details
-    yield lead._replace(details=details, compared=compared, uncompared=remark)
+    yield lead._replace(details=details, compared=compared)
     yield from _sides(wording, title)
     yield from wording.largest("year_largest", title)
     yield _large(wording, title)
@@ -138,25 +134,17 @@ def answers_of_year(village_data: VillageData, item: str, year: int) -> Iterator
     yield from _entities(wording, title)
 
 
-def _against_last_year(village_data: VillageData, item: str, year: int) -> tuple[str, str]:
-    """Return the comparison with the year before if it covers all the answer's months, or else a remark."""
+def _against_last_year(village_data: VillageData, item: str, year: int) -> str:
+    """Return the comparison with the year before; "" unless it covers all the answer's months."""
     ledgers = item_coverage(village_data, item)
     # Statements stand in for the village's main ledger only.
     coverage = counted_books(village_data, item) if item == LEDGER else ledgers
     months = ledgers.months(year)
     if not months <= coverage.summable_months(months & coverage.complete_months(year - 1), [year - 1]):
-        remark = no_year_before(village_data, item, ledgers.files(year)[0].period)
-        before = ledgers.files(year - 1)
-        # Report what last year's books do have, unless that would need remarks of its own.
-        if ledgers.held_in(year - 1) or not before or remarks_on(village_data, before):
-            return "", remark
-        span = covered_span(village_data, ledgers, year - 1)
-        return "", join_sentences(remark, dated(flows_sentence(village_data.sums_of(before)), span))
+        return ""
     comparison = compare_with_last_year(village_data, coverage, year)
-    if ledgers.held_in(year) or comparison.common != months:
-        return "", ""
-    if comparison.months != months:
-        return "", not_compared(coverage, year)
+    if ledgers.held_in(year) or comparison.common != months or comparison.months != months:
+        return ""
     phrases = {}
     for side in ("income", "expense"):
         difference = comparison.now[side] - comparison.before[side]
@@ -171,7 +159,7 @@ def _against_last_year(village_data: VillageData, item: str, year: int) -> tuple
         _("Compared with the same months of {year}, income was {income} and spending {expense}."),
         _("Compared with the same months of {year}, money in was {income} and money out {expense}."),
     )
-    return sentence.format(year=year - 1, **phrases), ""
+    return sentence.format(year=year - 1, **phrases)
 
 
 def _sides(wording: LedgerWording, title: str) -> Iterator[Answer]:

@@ -16,6 +16,7 @@ from generator.render.localised_sites import editions_of
 from generator.render.mkdocs.page_renderer import PageRenderer
 from generator.render.mkdocs.theme_folder import (
     PICTURE_SCRIPTS,
+    SEARCH_SCRIPTS,
     SHARE_PICTURE,
     TAP_SCRIPTS,
     WORKER,
@@ -78,7 +79,7 @@ def public_files(
     its next version. It lists ``assets`` by name, and the scripts' translations for each of ``languages``.
     """
     theme = page_renderer.config.theme
-    search = linked_files(theme, page_renderer.config.extra["search"])
+    search = linked_files(theme, [published_name(theme, name) for name in SEARCH_SCRIPTS])
     of_languages = language_files(page_renderer, languages)
     # Sending a picture needs a network anyway, so its scripts are cached only when they are first used.
     later = {published_name(theme, name) for name in PICTURE_SCRIPTS}

@@ -26,20 +26,15 @@ from generator.render.templating.page_styles import SUMS_STYLE
 if TYPE_CHECKING:
     from mkdocs.theme import Theme
 
-# Loaded by search pages only: the script, its table of traditional characters, and what finds the hits.
+# Search pages link to the first of these scripts, which loads the others.
+SEARCH_SCRIPT = "assets/search.js"
+_TRADITIONAL_SCRIPT = "assets/traditional.js"
 SEARCH_SCRIPTS = (
-    "assets/search.js",
-    "assets/traditional.js",
-    "assets/question.js",
+    SEARCH_SCRIPT,
+    _TRADITIONAL_SCRIPT,
     "assets/ranking.js",
     "assets/cards.js",
-    "assets/totals.js",
     "assets/county.js",
-    "assets/meaning.js",
-    "assets/english.js",
-    "assets/english_stems.js",
-    "assets/english_passages.js",
-    "assets/figure_kinds.js",
 )
 # The first script loads these on a tap, or on the pages that need them, so no page links to them.
 _FIRST_SCRIPT = "assets/cunwu.js"
@@ -62,7 +57,12 @@ TAP_SCRIPTS = (
     *PICTURE_SCRIPTS,
 )
 # The scripts that a script may load, whose names it needs with their digests.
-_LOADED_BY = {_FIRST_SCRIPT: TAP_SCRIPTS, BILL_SCRIPT: (_OWNERS_SCRIPT,)}
+_LOADED_BY = {
+    _FIRST_SCRIPT: TAP_SCRIPTS,
+    BILL_SCRIPT: (_OWNERS_SCRIPT,),
+    SEARCH_SCRIPT: SEARCH_SCRIPTS[1:],
+    VILLAGES_SCRIPT: (_TRADITIONAL_SCRIPT,),
+}
 # These two names carry no digest: browsers poll the worker for updates, other programs fetch the picture.
 WORKER = "sw.js"
 SHARE_PICTURE = "assets/share.png"

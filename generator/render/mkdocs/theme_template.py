@@ -30,7 +30,7 @@ from generator.render.mkdocs.mkdocs_config import (
 from generator.render.mkdocs.site_menu import NOT_FOUND_PAGE, PASSING_ROBOTS
 from generator.render.mkdocs.theme_folder import (
     BILL_SCRIPT,
-    SEARCH_SCRIPTS,
+    SEARCH_SCRIPT,
     VILLAGES_SCRIPT,
     content_of,
     published_name,
@@ -111,7 +111,8 @@ class ThemeTemplate:
         theme_template = cls(config, environment, custom_theme, published_name(config.theme, TONGUES))
         theme_template.styles = tuple(theme_template._trimmed_styles(settings))
         config.extra["styles"] = [file.path for file in theme_template.styles]
-        config.extra["search"] = [published_name(config.theme, name) for name in SEARCH_SCRIPTS]
+        # A county's copy of an earlier template takes up to twelve addresses from this list.
+        config.extra["search"] = [published_name(config.theme, SEARCH_SCRIPT)] * 12
         config.extra["bill_script"] = published_name(config.theme, BILL_SCRIPT)
         config.extra["villages_script"] = published_name(config.theme, VILLAGES_SCRIPT)
         return theme_template

@@ -7,9 +7,16 @@ from collections.abc import Sequence
 from generator.core.language import _
 from generator.core.values.book_kinds import OwnerKind, owner_kind
 from generator.core.values.book_names import book_name
+from generator.core.values.resource import Resource
 from generator.render.parts.number_text import join_words, qualified
 
 _MOST_NAMED = 3
+
+
+def states_owners(resource: Resource) -> bool:
+    """Return whether a record says whose money its rows are."""
+    column = resource.table.schema.name_of("entity")
+    return column is not None and column not in resource.table.unstated
 
 
 def owner_names(owners: Sequence[str]) -> str:

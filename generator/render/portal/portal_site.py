@@ -57,8 +57,8 @@ from generator.render.portal.required_disclosures_page import codes_link, codes_
 from generator.render.portal.township_page import township_pages
 from generator.render.renderer import Renderer
 from generator.render.search.county_search import TitlesOf, county_search_page, retitled, search_parts
+from generator.render.search.synonyms import words_file
 from generator.render.search.village_names import names_digest, names_pages, names_parts
-from generator.render.search.vocabulary import words_file
 from generator.render.village.households.household_comparison import households_digest
 from generator.render.village.households.households_page import households_page, marking_script
 from generator.render.village.kinds.kind_comparison import comparison_script, kind_comparison_pages
@@ -175,7 +175,6 @@ def portal_plan(
             unbuilt_names,
             titles=titles,
             rates=news["rates"],
-            county_language=config.settings.language,
             requires_register=config.settings.requires_register,
         )
         inputs = (nav, township, unbuilt_names, news["rates"])

@@ -18,7 +18,7 @@ from generator.core.language import _, join_list, join_statements, ngettext, tra
 from generator.core.language.translate import use_terms
 from generator.core.values.book_names import book_name
 from generator.core.values.period import Period
-from generator.core.values.site import File, Page
+from generator.core.values.site import Page
 from generator.core.values.table import ZERO
 from generator.core.values.village import Township
 from generator.render.answers.passing_money import moved_remarks, passing_remarks, passing_sums
@@ -39,7 +39,6 @@ from generator.render.portal.village_news import latest_news, updated_note
 from generator.render.portal.village_table import account_cells, marks_beside, stale_notice
 from generator.render.renderer import Renderer
 from generator.render.search.county_search import TitlesOf
-from generator.render.search.township_answers import township_answers_file
 from generator.render.village.year.ledger_charts import in_yuan, is_in_money
 from generator.render.village.year.ledger_year import main_ledger_item
 from generator.render.village_summaries import (
@@ -161,10 +160,9 @@ def township_pages(
     *,
     titles: TitlesOf = lambda _slug: None,
     rates: Sequence[HeadlineRate] = (),
-    county_language: str = "",
     requires_register: bool = True,
-) -> Iterator[LazyPage | File]:
-    """Yield the page with the figures of a township's ``villages``, and the file of its search answers.
+) -> Iterator[LazyPage]:
+    """Yield the page with the figures of a township's ``villages``.
 
     ``unbuilt`` has the names, by slug, of the villages that failed to build. Their summaries are old or
     missing.
@@ -213,16 +211,6 @@ def township_pages(
         has_others=has_others,
     )
     yield from made_of([Page(url, title, title, content, section=f"{township.folder}/")])
-    yield township_answers_file(
-        township=township,
-        late=late,
-        unpublished=unpublished,
-        corrected=corrected,
-        doubts=doubts,
-        unbuilt=unbuilt,
-        county_language=county_language,
-        are_dates_known=are_dates_known,
-    )
 
 
 def _corrected_line(village: VillageSummary) -> ListLink:

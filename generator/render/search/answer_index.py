@@ -1,97 +1,61 @@
-"""A village's computed answers as a file, from which the search page draws the one that fits a question.
+"""A village's prepared answers, as the file that its search page ranks and draws.
 
-An entry's ``asked`` are the questions that it matches. A "flow" is a sum over a time, such as a month's
-income, and a "stock" is a state on a date, such as a balance. ``timed`` marks an answer about a part of a
-year or an earlier balance. An answer's name has the form rule/value@period, as in "spending_on/办公费@2025".
+An entry is found by the questions in ``asked``, and by the words in ``when``, such as "last year". Its
+``scope`` is printed before its ``sentence``, and adds what that lacks: whose money, and which time.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+import re
+from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
-from itertools import islice
 
-from generator.compare.corrections.correction_phrases import reason_line
-from generator.compare.corrections.mistakes import count_mistakes, without_repeats
+from generator.check.books.officers import SUPERVISORS
 from generator.core.language import (
     _,
     as_sentence,
+    join_clauses,
     join_statements,
-    ngettext,
-    pgettext,
-    translate_term,
     with_label,
 )
-from generator.core.values.answer_rule import LEDGER_ANSWERS, STATEMENT_ANSWERS, TIMES
+from generator.core.values.book_names import book_name
 from generator.core.values.item import DisclosureItem
 from generator.core.values.resource import Resource
 from generator.core.values.site import ANSWERS, File
 from generator.render.answers.answer import Answer, AnswerLine
 from generator.render.answers.documents import changes_of
-from generator.render.answers.event_answers import EVENTS
-from generator.render.answers.ledger_wording import Ledgers
 from generator.render.answers.named_persons import has_private_lines, lists_persons
 from generator.render.answers.neutral_views import neutral_items
+from generator.render.answers.project_funding import funding_answers
 from generator.render.answers.time_spans import source_of
 from generator.render.answers.village_answers import village_answers
 from generator.render.data.village_data import VillageData
-from generator.render.guides.whom_to_ask import whom_to_ask_url
 from generator.render.parts.charts import bar_percent
 from generator.render.parts.number_text import (
-    YUAN,
     day,
-    dialled_digits,
     exact_figure,
     qualified,
     rounded_amount,
 )
-from generator.render.parts.page_language import is_english_page
-from generator.render.parts.place_names import place_name
-from generator.render.search.asked_in_english import in_readers_words
-from generator.render.search.figure_kinds import figures_given
-from generator.render.search.largest_category import with_largest_categories
-from generator.render.search.ledger_cells import ledger_cells
-from generator.render.search.office_holders import with_office_holders
+from generator.render.parts.owner_scope import owner_names
+from generator.render.parts.page_language import is_english_throughout
+from generator.render.search.book_answers import with_breakdowns
 from generator.render.search.rule_changes import rule_changes
 from generator.render.search.scheme_answers import scheme_answers, with_other_batches
 from generator.render.search.search_text import names_officials
-from generator.render.search.village_search import compact, search_url, township_path
-from generator.render.search.word_answers import (
-    ANY_OFFICE,
-    ASKED_OF_CORRECTIONS,
-    ASKED_OF_HOURS,
-    ASKED_OF_HOUSEHOLDS,
-    ASKED_OF_PHONES,
-    word_answers,
-)
-from generator.render.village.correction_feeds import CORRECTIONS, is_news, quotable_rows
-from generator.render.village.correction_pages import correction_view
+from generator.render.search.village_facts import village_facts
+from generator.render.search.village_search import compact, search_url
 from generator.render.village.disclosure_lines import resource_title
 from generator.render.village.thing_links import owed_on
-from generator.render.village.year.ledger_year import bill_of
-from generator.render.village.year.money_kinds import money_kinds
-from generator.render.village.year.payment_pages import GUESTS
 
-_GUIDE = "guide/"
-_MOST_CORRECTIONS = 3
-# The answers of a ledger whose sentence only repeats their figure.
-_ONE_SUM = ("balance", "income", "spending")
-_CATEGORY_SIDES = {"income_of": "income", "spending_on": "expense"}
-# An entry's keys, in the order that packs best.
-_KEYS = (
-    *("end", "start", "flow", "stock", "standard", "year", "until", "money", "span", "url", "asked", "timed"),
-    *("title", "private", "out", "lines", "heading", "figure", "sentence", "remarks", "uncompared", "source"),
-    *("books", "details", "later", "brief", "kind", "listing", "gives", "button", "holders", "english"),
-)
-_TEXT_KEYS = frozenset({"end", "start", "until", "url", "asked", "sentence", "details", "remarks", "source"})
+_TEXT_KEYS = ("end", "start", "until", "url", "asked", "scope", "sentence", "details", "remarks", "source")
+_CHINESE = re.compile("[\u3400-\u9fff]")
 
 
 def answers_file(village_data: VillageData) -> File:
     """Return the file in the current language, without empty values and with addresses below the home."""
-    entries = list(_answer_entries(village_data))
-    entries += (*_households(village_data), *_telephones(village_data), *_corrections(village_data))
-    entries = in_readers_words(entries, village_data.config.settings.language)
+    entries = [*_answer_entries(village_data), *village_facts(village_data)]
     return File(f"{search_url(village_data.url)}{ANSWERS}", compact(entries))
 
 
@@ -102,8 +66,7 @@ def _answer_entries(village_data: VillageData) -> Iterator[dict[str, object]]:
     entry. A program that reads a figure therefore cannot mistake money in or out for income or spending.
     """
     neutral = neutral_items(village_data.summaries.values())
-    answers = with_office_holders(village_data, with_largest_categories(village_answers(village_data)))
-    for answer, until in _searchable(village_data, (*answers, *rule_changes(village_data))):
+    for answer, until in _searchable(village_data):
         entry = _entry(village_data, answer, until)
         if answer.item in neutral:
             text = {key: value for key, value in entry.items() if key in _TEXT_KEYS}
@@ -111,87 +74,22 @@ def _answer_entries(village_data: VillageData) -> Iterator[dict[str, object]]:
         yield entry
 
 
-def _telephones(village_data: VillageData) -> Iterator[dict[str, object]]:
-    """Yield an entry on each contact; the first also answers whoever asks for the village's number."""
-    contacts = village_data.village.contacts or village_data.config.settings.contacts
-    lines = [
-        (translate_term(contact.title), contact.phone, translate_term(contact.hours)) for contact in contacts
-    ]
-    for number, (title, phone, hours) in enumerate(lines):
-        names = (title,) if number else (title, *ANY_OFFICE)
-        ways = (*ASKED_OF_PHONES, *(ASKED_OF_HOURS if hours else ()))
-        phrasings = [name + way for name in names for way in ways]
-        yield {
-            "url": whom_to_ask_url(village_data).removeprefix(village_data.url),
-            "asked": (_("Phone number for {office}").format(office=title), *phrasings),
-            "figure": (phone,),
-            "sentence": qualified(_("Telephone {phone}").format(phone=phone), [hours] if hours else []),
-            "brief": hours or 1,
-            "phone": dialled_digits(phone),
-            "lines": [] if number else lines[1:],
-        }
-
-
-def _corrections(village_data: VillageData) -> Iterator[dict[str, object]]:
-    """Yield the entry on what was corrected. Its lines leave out lists of persons."""
-    history = village_data.corrections
-    if history.is_known:
-        count = count_mistakes(history.entries)
-        sentence = ngettext(
-            "Yes. There has been {count} correction so far.",
-            "Yes. There have been {count} corrections so far.",
-            count,
-        ).format(count=count)
-        remarks = []
-        if history.is_shallow:
-            remarks.append(_("Only recent version history is available, so earlier changes cannot be shown"))
-        yield {
-            "url": CORRECTIONS,
-            "asked": (_("Has anything been corrected?"), *ASKED_OF_CORRECTIONS),
-            "sentence": sentence if count else as_sentence(_("No corrections so far")),
-            "lines": list(islice(_correction_lines(village_data), _MOST_CORRECTIONS)),
-            "remarks": remarks,
-            "button": _("Corrections log"),
-        }
-
-
-def _correction_lines(village_data: VillageData) -> Iterator[tuple[str, str, str, str]]:
-    for correction in filter(is_news, without_repeats(village_data.corrections.entries)):
-        view = correction_view(village_data, correction, 1)
-        change = quotable_rows(correction, view) if len(view.rows) == 1 else ()
-        text = join_statements(filter(None, (*change, reason_line(view.reason))))
-        yield view.title, "", text, view.url.removeprefix(village_data.url)
-
-
-def _households(village_data: VillageData) -> Iterator[dict[str, object]]:
-    """Yield the entry on the number of households, which is in no item but in village.yaml."""
-    village = village_data.village
-    if village.households and not village.is_closed_on(village_data.checked_village.as_of):
-        sentence = _(
-            "{village} is recorded as having {count} households; the date of the count is not given."
-        )
-        yield {
-            "url": township_path(village_data) or "./",
-            "asked": (_("How many households does the village have?"), *ASKED_OF_HOUSEHOLDS),
-            "sentence": sentence.format(village=place_name(village), count=f"{village.households:,}"),
-        }
-
-
-def _searchable(village_data: VillageData, answers: Iterable[Answer]) -> Iterator[tuple[Answer, date | None]]:
+def _searchable(village_data: VillageData) -> Iterator[tuple[Answer, date | None]]:
     """Yield the answers that a phone may keep; the totals of a list with the last day of its display."""
     displayed = {
         (village_data.once(source_of, resource), resource.period.start): (resource, until)
         for resource, until in _displayed(village_data)
     }
-    for answer in (*answers, *word_answers(village_data)):
+    answers = with_breakdowns(village_data, village_answers(village_data))
+    for answer in (*answers, *rule_changes(village_data), *funding_answers(village_data)):
         item = village_data.latest_item(answer.item)
-        if answer.name.startswith(_GUIDE):
+        if answer.rule == "guide":
             yield answer, None
             continue
-        keeps_lines = not answer.may_name_persons or _has_searchable_rows(item)
+        keeps_lines = not answer.may_name_persons or _may_index_lines(item)
         kept = answer if keeps_lines else answer._replace(lines=(), lines_title="")
         if not item.is_private:
-            yield _by_category(village_data, kept) if _rule_name(kept) == "month" else kept, None
+            yield kept, None
         elif (answer.source, answer.start) in displayed:
             resource, until = displayed[answer.source, answer.start]
             kept = with_other_batches(village_data, kept, resource)
@@ -199,21 +97,6 @@ def _searchable(village_data: VillageData, answers: Iterable[Answer]) -> Iterato
     answered = {resource.path for resource, _until in displayed.values()}
     for answer in scheme_answers(village_data, answered):
         yield answer, None
-
-
-def _by_category(village_data: VillageData, month: Answer) -> Answer:
-    """Return a month's answer with what the money was spent on, if its ledgers give just its total."""
-    month_files = (
-        resource for resource in village_data.items[month.item] if resource.period.start == month.start
-    )
-    books = Ledgers(
-        village_data, [resource for resource in month_files if resource.path in village_data.summaries]
-    )
-    lines = books.category_lines("expense") if books.total("expense") == month.value else ()
-    title = books.sums.choose(
-        pgettext("short", "Where it went"), pgettext("short, unclassified", "Where it went")
-    )
-    return month._replace(lines=lines, lines_title=title) if len(lines) > 1 else month
 
 
 def _displayed(village_data: VillageData) -> Iterator[tuple[Resource, date]]:
@@ -224,8 +107,10 @@ def _displayed(village_data: VillageData) -> Iterator[tuple[Resource, date]]:
             yield resource, obligation.display.end
 
 
-def _has_searchable_rows(item: DisclosureItem) -> bool:
-    """Return whether the index has an item's rows whole, so that an answer's lines add no name to it."""
+def _may_index_lines(item: DisclosureItem) -> bool:
+    """Return whether an answer's lines name nobody but the supervisors, or those whom indexed rows name."""
+    if item.name == SUPERVISORS:
+        return True
     names_anybody = lists_persons(item.schema) or any(map(names_officials, item.schema.fields))
     return not (item.is_private or item.is_document or names_anybody)
 
@@ -233,52 +118,61 @@ def _has_searchable_rows(item: DisclosureItem) -> bool:
 def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dict[str, object]:
     home = village_data.url
     item = village_data.latest_item(answer.item)
-    url = answer.url.removeprefix(home)
-    rule_name = _rule_name(answer)
-    is_flow, is_year = _time_of(item, rule_name)
     values = [line.value for line in answer.lines if line.value is not None]
     longest = max(values) if len(values) > 1 and min(values) >= 0 else None
     entry: dict[str, object] = {
-        "asked": answer.asked,
-        "english": is_english_page() and answer.search.english,
-        "holders": answer.search.holders,
-        "start": answer.start.isoformat(),
         "end": answer.end.isoformat(),
-        "flow": is_flow,
-        "year": is_year and answer.end.year,
-        "stock": _is_stock(item, rule_name),
-        "timed": answer.name.startswith(("part_of_year/", "balance@")),
-        "until": until and until.isoformat(),
-        "money": answer.unit == YUAN,
+        "start": answer.start.isoformat(),
         "standard": item.entitlement is not None,
-        "gives": figures_given(item, answer, rule_name),
-        "sentence": answer.sentence,
-        "source": answer.source,
-        "span": answer.value is None and answer.span,
-        "url": url,
-        "heading": answer.heading,
-        "title": answer.lines_title,
-        "lines": [_cells(line, home, longest) for line in answer.lines],
-        "out": answer.is_outgoing,
-        "remarks": answer.remarks,
-        "details": (*answer.details, *_other_arrears(village_data, item, answer)),
-        "uncompared": answer.uncompared,
+        "until": until and until.isoformat(),
+        "when": _relative_times(village_data, answer),
+        "url": answer.url.removeprefix(home),
+        "asked": _phrasings(village_data, answer),
+        "title": answer.lines and answer.lines_title,
         "private": has_private_lines(answer),
-        "kind": _kind_url(village_data, answer).removeprefix(home),
-        "button": answer.name.startswith(_GUIDE) and _("Read the text"),
-        "listing": answer.name == GUESTS,
+        "out": answer.is_outgoing,
+        "lines": [_cells(line, home, longest) for line in answer.lines],
+        "scope": _scope(answer),
+        "sentence": answer.sentence,
+        "details": (*answer.details, *_other_arrears(village_data, item, answer)),
+        "remarks": answer.remarks,
+        "source": answer.source,
         "later": village_data.once(_later_lines).get(answer.url.partition("#")[0]),
     }
-    if item.is_ledger and answer.name in ("year", f"year@{village_data.now('year').start.year - 1}"):
-        entry["books"] = ledger_cells(village_data, answer)
     if answer.value is not None:
         figures = (rounded_amount(answer.value, answer.unit).strip(), exact_figure(answer.value, answer.unit))
-        entry["figure"] = (*figures, answer.span)
-        brief = "" if item.is_ledger and rule_name.endswith(_ONE_SUM) else answer.brief
-        # The script gets the short form, True if the figure says it all, or nothing for the whole sentence.
-        entry["brief"] = brief not in (None, answer.sentence) and (brief or True)
-    # Empty values are left out and True is written as 1, to keep the file small.
-    return {key: 1 if value is True else value for key in _KEYS if (value := entry.get(key))}
+        entry |= {"heading": answer.heading, "figure": (*figures, answer.span)}
+    return {key: value for key, value in entry.items() if value}
+
+
+def _scope(answer: Answer) -> str:
+    """Return the label that names an answer's owners and its time, as far as its sentence does not."""
+    parts = []
+    if not all(book_name(owner) in answer.sentence for owner in answer.owners):
+        wording = _("{owners} together") if len(answer.owners) > 1 else "{owners}"
+        parts.append(wording.format(owners=owner_names(answer.owners)))
+    if answer.span not in answer.sentence and str(answer.end.year) not in answer.sentence:
+        parts.append(answer.span)
+    return with_label(join_clauses(parts), "") if parts else ""
+
+
+def _phrasings(village_data: VillageData, answer: Answer) -> list[str]:
+    """Return an answer's questions. An English county's English pages get no Chinese phrasings."""
+    question, *others = answer.asked
+    if is_english_throughout(village_data.config.settings.language):
+        others = [phrasing for phrasing in others if not _CHINESE.search(phrasing)]
+    return [question, *others]
+
+
+def _relative_times(village_data: VillageData, answer: Answer) -> list[str]:
+    """Return what people call an answer's year and month today."""
+    month = village_data.now("month").start
+    years_ago = month.year - answer.end.year
+    words = [{0: _("this year"), 1: _("last year")}.get(years_ago)]
+    if answer.start == answer.end.replace(day=1):
+        months_ago = 12 * years_ago + month.month - answer.end.month
+        words.append({0: _("this month"), 1: _("last month")}.get(months_ago))
+    return list(filter(None, words))
 
 
 def _other_arrears(village_data: VillageData, item: DisclosureItem, answer: Answer) -> Iterator[str]:
@@ -289,9 +183,7 @@ def _other_arrears(village_data: VillageData, item: DisclosureItem, answer: Answ
     if not item.things:
         return
     unpaid_column = item.schema.name_of("balance")
-    sentences = (
-        sentence for rule in item.answers if rule.name == _rule_name(answer) for sentence in rule.sentences
-    )
+    sentences = (sentence for rule in item.answers if rule.name == answer.rule for sentence in rule.sentences)
     if not any(sentence.rows.having == unpaid_column for sentence in sentences):
         return
     debts = [
@@ -305,15 +197,6 @@ def _other_arrears(village_data: VillageData, item: DisclosureItem, answer: Answ
         yield as_sentence(text)
 
 
-def _kind_url(village_data: VillageData, answer: Answer) -> str:
-    """Return the address of the category's page for an answer on one category; "" for any other."""
-    side = _CATEGORY_SIDES.get(_rule_name(answer))
-    if side is None or not bill_of(village_data, village_data.items[answer.item][-1]):
-        return ""
-    label = answer.name.partition("/")[2].removesuffix(f"@{answer.end.year}")
-    return money_kinds(village_data).label_url(side, label)
-
-
 def _later_lines(village_data: VillageData) -> dict[str, list[tuple[str, str, str, str]]]:
     """Return by a record's address the documents that have changed it, as lines."""
     lines = {}
@@ -324,36 +207,6 @@ def _later_lines(village_data: VillageData) -> dict[str, list[tuple[str, str, st
             changes.append((resource_title(document), "", day(document.period.start), url))
         lines[village_data.resource_url(resource)] = changes
     return lines
-
-
-def _rule_name(answer: Answer) -> str:
-    return answer.name.partition("@")[0].partition("/")[0]
-
-
-def _time_of(item: DisclosureItem, name: str) -> tuple[bool, bool]:
-    """Return whether the answer ``name`` adds up what happened in its time, and if that is a year so far.
-
-    A balance, a register, a running total and one event of several are no such flow.
-    """
-    rule = next((answer for answer in item.answers if answer.name == name and answer.sentences), None)
-    if rule is None and item.schema.rows.statement and name in STATEMENT_ANSWERS:
-        return True, item.period_kind == "year"
-    if rule is None:
-        is_flow = name in (*LEDGER_ANSWERS, GUESTS, EVENTS) and not name.endswith("balance")
-        return is_flow, is_flow and name not in ("month", "largest", "part_of_year")
-    if rule.sentences[0].rows.is_over_year:
-        return True, True
-    # The first of ``TIMES`` is "during".
-    is_flow = rule.time == TIMES[0]
-    return is_flow, is_flow and item.period_kind == "year"
-
-
-def _is_stock(item: DisclosureItem, name: str) -> bool:
-    """Return whether the answer ``name`` reports a state, such as a balance, at the end of its time."""
-    if item.is_ledger and name in LEDGER_ANSWERS:
-        return name.endswith("balance")
-    # The second of ``TIMES`` is "end".
-    return any(rule.name == name and rule.time == TIMES[1] for rule in item.answers)
 
 
 def _cells(line: AnswerLine, home: str, longest: Decimal | None) -> list[str | int]:

@@ -20,7 +20,7 @@ from generator.read.formats.pinyin import order_of, spelling
 from generator.render.cached_parts import CachedPageGroup, Remember, by_township, without_cache
 from generator.render.parts.links import PUNCTUALITY, ListLink, township_figures_url
 from generator.render.parts.page_language import is_english_page
-from generator.render.parts.pagination import is_paged, local_titles, township_titles, villages_of
+from generator.render.parts.pagination import is_paged, local_titles, township_titles
 from generator.render.parts.place_names import latin_name, place_name
 from generator.render.renderer import Renderer
 from generator.render.search.village_names import (
@@ -36,8 +36,6 @@ from generator.render.village_summaries import VillageSummary
 # Takes a village's slug and returns its list of page titles (``titles_file``), or None.
 TitlesOf: TypeAlias = Callable[[str], Mapping[str, Any] | None]
 VILLAGES = "villages.json"
-# A village's own search uses these names to recognise a question about another village.
-NEIGHBOURS = "neighbours.json"
 
 
 def county_search_page(
@@ -75,7 +73,6 @@ def county_search_page(
             "You can also search for a topic, such as “election”."
         ),
         words=search_words() | _county_messages() | (_paged_messages() if names else {}),
-        meant=config.everyday_words,
         townships=[
             (township.folder, titles[township.folder])
             for township in townships
@@ -145,7 +142,6 @@ def search_parts(
             lambda: (_villages_file(_latin_names(townships, summaries), shards),),
         )
         return
-    yield CachedPageGroup(NEIGHBOURS, names_key, partial(_neighbours_file, summaries))
     if not is_paged(summaries):
         yield CachedPageGroup(
             VILLAGES,
@@ -175,11 +171,6 @@ def retitled(main: TitlesOf, titles: TitlesOf) -> TitlesOf:
         return {"pages": [page for page in pages if page[0] in addresses]}
 
     return listing_of
-
-
-def _neighbours_file(summaries: Sequence[VillageSummary]) -> Iterator[File]:
-    names = [(summary.slug, summary.name) for summary in villages_of(summaries)]
-    yield File(f"{search_url('')}{NEIGHBOURS}", compact(names))
 
 
 def _rows(townships: Sequence[Township], summaries: Sequence[VillageSummary]) -> dict[str, Any]:

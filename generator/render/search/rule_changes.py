@@ -6,22 +6,10 @@ from collections.abc import Iterator
 
 from generator.core.language import _, ngettext
 from generator.render.answers.answer import Answer, AnswerLine
-from generator.render.answers.editions import current_edition, edition_answer
+from generator.render.answers.editions import current_edition, edition_answer, edition_name
 from generator.render.data.village_data import VillageData
-from generator.render.parts.number_text import join_phrases, join_words, qualified
+from generator.render.parts.number_text import capitalised, join_phrases, join_words, qualified
 from generator.render.village.period.statute_view import counted_changes, statute_view
-
-# Chinese ways of asking what has changed. Each follows 村规民约 ("the village rules").
-_ASKED = ("改了什么", "有没有改过", "修改了哪些条", "新加了哪几条", "删了哪几条", "新旧有什么不一样")
-_IN_ENGLISH = (
-    *("What is new in the rules?", "How do the new rules differ from the old ones?"),
-    *(
-        "Which articles of the rules were changed?",
-        "Which rules were added?",
-        "Which rules were removed?",
-        "Which articles were deleted?",
-    ),
-)
 
 
 def rule_changes(village_data: VillageData) -> Iterator[Answer]:
@@ -36,7 +24,10 @@ def rule_changes(village_data: VillageData) -> Iterator[Answer]:
     for mark, articles in counted_changes(edition, statute):
         count = ngettext("{articles} article", "{articles} articles", len(articles))
         counts.append(qualified(mark.lower(), [count.format(articles=len(articles))]))
-        lines.append(AnswerLine(mark, note=join_words([article.cited for article in articles])))
+        # A deleted article has the number that it had before, which may now be another article's.
+        wording = _("Formerly %(article)s") if articles is statute.gone else "%(article)s"
+        numbers = [wording % {"article": article.cited} for article in articles]
+        lines.append(AnswerLine(mark, note=join_words(numbers)))
     if counts:
         comparison = _("Changes from {former}: {changes}.")
     elif edition.amended.amendments:
@@ -49,8 +40,8 @@ def rule_changes(village_data: VillageData) -> Iterator[Answer]:
         comparison = _("No earlier edition is shown here, so there is nothing to compare it with.")
     yield lead._replace(
         name="changes",
-        asked=(_("What changed in the rules?"), *(f"村规民约{way}" for way in _ASKED)),
-        search=lead.search._replace(english=_IN_ENGLISH),
+        asked=(_("What changed in the rules?"),),
+        span=capitalised(edition_name(village_data, edition.resource)),
         sentence=comparison.format(
             former=statute.former, changes=join_phrases(counts), uncompared=statute.uncompared
         ),

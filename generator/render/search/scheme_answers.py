@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterator
 
-from generator.core.language import _, translate_term, with_period
+from generator.core.language import _, translate_term, with_label, with_period
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.render.answers.answer import Answer
-from generator.render.answers.event_answers import EVENTS
 from generator.render.answers.remarks.batch_doubts import batch_doubts
 from generator.render.answers.scheme_totals import (
     scheme_of,
@@ -20,8 +19,6 @@ from generator.render.data.village_data import VillageData
 from generator.subjects.subsidies.scheme import Scheme
 
 _YEARS = 2
-# Search gives an answer of this name only to a question that names its time.
-_TIMED = "part_of_year"
 
 
 def scheme_answers(village_data: VillageData, answered: Container[str] = ()) -> Iterator[Answer]:
@@ -33,13 +30,14 @@ def scheme_answers(village_data: VillageData, answered: Container[str] = ()) -> 
     years = sorted({year for scheme in schemes for year in scheme.periods("year")})
     for year in years[-_YEARS:]:
         paid = [scheme for scheme in schemes if scheme.within(year)]
-        yield year_statement(village_data, year)._replace(name=f"{_TIMED}/{year.text}")
+        total = year_statement(village_data, year)
+        yield total._replace(sentence=with_label(total.asked[0], total.sentence))
         for scheme in paid:
-            yield _answer(village_data, scheme, year, EVENTS)
+            yield _answer(village_data, scheme, year)
             skipped = {batch.period for batch in scheme.lists if batch.resource.path in answered}
             for part in (*year.parts("quarter"), *year.parts("month")):
                 if part not in skipped and scheme.within(part):
-                    yield _answer(village_data, scheme, part, _TIMED)
+                    yield _answer(village_data, scheme, part)
 
 
 def with_other_batches(village_data: VillageData, answer: Answer, resource: Resource) -> Answer:
@@ -53,18 +51,14 @@ def with_other_batches(village_data: VillageData, answer: Answer, resource: Reso
     return answer.noting([total, *batch_doubts(village_data, others)])
 
 
-def _answer(village_data: VillageData, scheme: Scheme, period: Period, rule: str) -> Answer:
+def _answer(village_data: VillageData, scheme: Scheme, period: Period) -> Answer:
     title = translate_term(scheme.name)
     batches = scheme.within(period)
     return Answer(
         item=batches[0].resource.item.name,
-        name=f"{rule}/{scheme.key}@{period.text}",
-        asked=(
-            _("How much was paid as {title} in {period}?").format(period=period.title, title=title),
-            # The same question in everyday Chinese.
-            f"{period.title}{title}一共发了多少钱",
-        ),
-        sentence=total_sentence(scheme.total(period)),
+        name=f"scheme/{scheme.key}@{period.text}",
+        asked=(_("How much was paid as {title} in {period}?").format(period=period.title, title=title),),
+        sentence=with_label(title, total_sentence(scheme.total(period))),
         span=period.title,
         start=period.start,
         end=period.end,

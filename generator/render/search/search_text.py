@@ -1,7 +1,4 @@
-"""Extracts the searchable lines of a published resource, each with its position on the page.
-
-A "folded" row is the one line that a phone shows of a row until it is tapped.
-"""
+"""Extracts the searchable lines of a published resource, each with its position on the page."""
 
 from __future__ import annotations
 
@@ -17,7 +14,6 @@ from generator.check.elections.election_form import form_of
 from generator.core.language import N_, NP_, _, translate_message, translate_term
 from generator.core.values.item import EntitlementRule, Field, TableSchema
 from generator.core.values.resource import Resource
-from generator.core.values.site import Page
 from generator.core.values.table import Table
 from generator.render.answers.named_persons import lists_persons
 from generator.render.data.ledger_summary import LedgerSummary
@@ -38,18 +34,13 @@ ROW = "r"
 ARTICLE = "a"
 STEP = "s"
 CELL = "\t"  # no blank between cells: two numbers side by side would look like one long one
-FOLD = "|"  # a cell of its own, after those that the schema names under ``row``
 Group = tuple[str, int, list[str]]  # kind of anchor, index of the first line, lines
 
-_SENTENCE_START = '<p class="say">'
-_SENTENCE_END = "</p>"
-_TAG = re.compile(r"<[^>]*>")
 _OFFICIALS = ("candidate", "member")
 # The headings of columns that name an official: a candidate, a winner, a legal representative, a person in
 # charge, a contact, a secretary, a chair, or the head of a group or an office.
 _OFFICIAL_HEADING = re.compile("(?:候选|当选|法定代表|负责|联系)人$|书记$|主任$|[组站所]长$")
 _ROLE_ORDER = ("date", "lead", "income", "expense", "amount")
-_PART_ORDER = ("title", "state", "outcome", "amount", "notes", "facts")
 _UNINDEXED_ROLES = ("balance", "receipts", "meeting", "changes")
 _CLOSING_ROLES = ("closing", "balance")
 # "Stock left" and "balance".
@@ -96,19 +87,6 @@ def names_officials(field: Field) -> bool:
     return field.role in _OFFICIALS or _OFFICIAL_HEADING.search(field.name) is not None
 
 
-def sentences_of(page: Page) -> list[str]:
-    """Return the sentences in large type of a finished page."""
-    return [one_line(unescape(_TAG.sub("", text))) for text in _sentence_html(page.content)]
-
-
-def _sentence_html(content: str) -> Iterator[str]:
-    # ``find`` takes a third of the time of a regular expression: most of a page is a table.
-    start = content.find(_SENTENCE_START)
-    while start >= 0 and (end := content.find(_SENTENCE_END, start)) >= 0:
-        yield content[start + len(_SENTENCE_START) : end]
-        start = content.find(_SENTENCE_START, end)
-
-
 def document_texts(
     resource: Resource, wording: IndexWording = AS_WRITTEN, amended: Sequence[ShownArticle] | None = None
 ) -> Iterator[Group]:
@@ -152,7 +130,7 @@ def published_rows(
     first = 0
     for part_table in resource.parts.values():
         if len(part_table) and not is_rule_book(part_table) and not part_table.schema.is_steps:
-            yield ROW, first, searchable_rows(_without_lone_round(resource, part_table), wording)
+            yield ROW, first, _row_lines(_without_lone_round(resource, part_table), (), wording)
             first += len(part_table)
 
 
@@ -179,42 +157,26 @@ def _rate_lines(table: Table, rule: EntitlementRule, wording: IndexWording) -> I
         yield one_line(CELL.join(wording.term(str(cell)) for cell in cells if cell))
 
 
-def searchable_rows(table: Table, wording: IndexWording = AS_WRITTEN) -> list[str]:
-    """Return each row as one line: what its folded row shows, or when, what and how much; then the rest.
-
-    A table that names persons yields no lines.
-    """
-    return _row_lines(table, (), wording)
-
-
 def _row_lines(
     table: Table, transfers: Sequence[bool], wording: IndexWording, *, is_neutral: bool = False
 ) -> list[str]:
-    fields = [field for field in _columns(table.schema) if field.name in table.texts]
-    if not fields:
-        return []
-    cells = {field.name: _cells(field, table, transfers, wording, is_neutral=is_neutral) for field in fields}
-    text_cells = [cells.pop(name) for name in _told_columns(table.schema) if name in cells]
-    columns = [*text_cells, [FOLD] * len(table), *cells.values()] if text_cells else cells.values()
+    """Return each row as one line: when, what and how much, and then the rest. A list of persons has none."""
+    fields = [field for field in _columns(table.schema) if _is_stated(field, table)]
+    columns = [_cells(field, table, transfers, wording, is_neutral=is_neutral) for field in fields]
     lines = list(map(CELL.join, zip(*columns, strict=True)))
     if "\n" in "".join(lines):
         lines = [one_line(line) for line in lines]
     return lines
 
 
-def _told_columns(schema: TableSchema) -> list[str]:
-    """Return the columns of a folded row; none of a ledger, whose cells are added up by their position."""
-    row = None if _is_ledger(schema) else schema.row
-    return [name for part in _PART_ORDER for name in row.named(part)] if row else []
+def _is_stated(field: Field, table: Table) -> bool:
+    """Return whether a table has a column. An owner or account that the program filled in does not count."""
+    is_assumed = field.role in ("entity", "account") and field.name in table.unstated
+    return field.name in table.texts and not is_assumed
 
 
 def _is_ledger(schema: TableSchema) -> bool:
     return all(map(schema.name_of, ("date", "income", "expense")))
-
-
-def cell_roles(table: Table) -> list[str]:
-    """Return the roles of the cells in each of a ledger's ``searchable_rows``."""
-    return [field.role for field in _columns(table.schema) if field.name in table.texts]
 
 
 def one_line(text: str) -> str:

@@ -3,24 +3,24 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import Any
 
 from generator.core.language import _, pgettext, translate_term
-from generator.core.language.languages import ENGLISH
 from generator.core.values.resource import Resource
 from generator.core.values.site import TITLES, File, NavEntry, Page
-from generator.core.values.spoken_references import row_keys
 from generator.read.formats.pinyin import letter_of, order_of
+from generator.read.grids.village_names import without_kind
 from generator.render.answers.documents import lapse_of, title_notes
-from generator.render.answers.editions import edition_note, edition_of, may_be_quoted
+from generator.render.answers.editions import edition_name, edition_note, edition_of, may_be_quoted
 from generator.render.answers.later_votes import vote_kind
-from generator.render.answers.named_persons import lists_persons
 from generator.render.data.village_data import VillageData, searchable
 from generator.render.guides.whom_to_ask import whom_to_ask_url
 from generator.render.parts.links import PUNCTUALITY, ListLink, punctuality_url
-from generator.render.parts.page_language import is_english_only, is_english_page
+from generator.render.parts.number_text import capitalised
+from generator.render.parts.page_language import is_english_page
 from generator.render.parts.place_names import place_name
 from generator.render.renderer import Renderer
 from generator.render.search.search_text import (
@@ -31,19 +31,18 @@ from generator.render.search.search_text import (
     IndexWording,
     document_texts,
     published_rows,
-    sentences_of,
 )
 from generator.render.village.disclosure_lines import resource_title
 from generator.render.village.entitlement.entitlement_page import entitlement_entry, has_rates
 from generator.render.village.entitlement.latest_lists import latest_lists
 from generator.render.village.period.statute_view import articles_for_search
 from generator.render.village.year.comparison_url import comparison_url
-from generator.subjects.rules.edition import RULES
 
 # The size of one file before compression. With the answers and shared words, it stays below 100 kB gzipped.
 LIMIT = 104_000
 _ENTRY_OVERHEAD = 100  # bytes that a page's entry takes beside its lines
 _BATCH_LINES = 400  # lines that are kept together
+_QUESTIONS = re.compile(r"^.*[?？]")
 # A page in the index: its address, its title, the note below the title, and its lines.
 _Entry = tuple[str, str, str, list[Group]]
 
@@ -71,7 +70,7 @@ def search_page(village_data: VillageData, renderer: Renderer) -> Page:
         url,
         label=description,
         how=_("Ask in your own words; pinyin works too. Your question stays on your phone."),
-        words=search_words() | _answer_words() | {"place": place} | ({"call": _("Call")} if contact else {}),
+        words=search_words() | _answer_words() | {"place": place, "names": _names_of(village_data)},
         contact=(translate_term(contact.title), contact.phone, translate_term(contact.hours))
         if contact
         else None,
@@ -86,28 +85,25 @@ def search_page(village_data: VillageData, renderer: Renderer) -> Page:
     return Page(url, _("Ask"), description, content, section=url)
 
 
+def _names_of(village_data: VillageData) -> list[str]:
+    """Return the names of a village, which say nothing in a query on its own page."""
+    name = village_data.village.name
+    return [name, without_kind(name), place_name(village_data.village)]
+
+
 def _answer_words() -> dict[str, str]:
-    """Return the messages that the script needs to answer a question."""
+    """Return the messages that only a village's search needs."""
     return {
         "listen": pgettext("to an answer", "Listen"),
-        "table": _("See the table"),
-        "text": _("Read the text"),
-        "kind": _("See this category by month and year"),
-        "leastAge": _("It is paid from the age of {age}."),
-        "offers": _("Did you mean"),
-        "open": _("No answer was found to “{question}”."),
+        "open": _("Open the page"),
+        "call": _("Call"),
         "also": _("Also found"),
-        "recorded": _("Found in the records"),
         "related": _("Related information"),
         "unanswered": _("No answer was found."),
         "inexact": _("No exact answer was found."),
-        "near": _("This is only the closest match."),
-        "noList": _("No list for this subsidy was found here. Ask the village whether it has been paid."),
         "noNames": _("Names on lists are not searched here. To find a name, open its list."),
         "comma": pgettext("clauses", ", "),
         "whom": _("Who you can ask"),
-        "elsewhere": _("These records are for {own}, not {other}."),
-        "askThere": _("Ask this in {other}"),
     }
 
 
@@ -119,8 +115,6 @@ def search_words() -> dict[str, str]:
         "going": _(", still searching…"),
         "failed": _("Some records could not be loaded because there is no connection. Try again later."),
         "more": _("Show {count} more"),
-        "day": _("{day} {month_name}"),
-        "date": _("{day} {month_name} {year}"),
     }
 
 
@@ -132,41 +126,23 @@ def by_letter(lines: Iterable[ListLink]) -> tuple[tuple[str, tuple[ListLink, ...
 
 
 def index_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[File]:
-    """Yield the files of the index: all text outside tables first, then rows, the newest first."""
-    # Every edition searches this index, so it is translated only if English is the only one.
-    wording = TRANSLATED if is_english_only(village_data.config.settings) else AS_WRITTEN
-    return _index_files(village_data, pages, "", wording)
-
-
-def english_index_files(village_data: VillageData, pages: Sequence[Page]) -> Iterator[File]:
-    """Yield the same lines with English headings and values, if the current language is English."""
-    if is_english_page():
-        yield from _index_files(village_data, pages, f"{ENGLISH}-", TRANSLATED)
-
-
-def _index_files(
-    village_data: VillageData, pages: Sequence[Page], prefix: str, wording: IndexWording
-) -> Iterator[File]:
-    folder = search_url(village_data.url)
+    """Yield the index in the current language: all text outside tables first, then rows, the newest first."""
+    wording = TRANSLATED if is_english_page() else AS_WRITTEN
     chunks = list(_chunks(_page_entries(village_data, pages, wording), _rows(village_data, pages, wording)))
-    name = place_name(village_data.village) if wording is TRANSLATED else village_data.village.name
-    numbers = dict(_row_numbers(village_data))
     for number, entries in enumerate(chunks):
         index: dict[str, Any] = {"pages": entries, "more": len(chunks) - 1 - number}
         if not number:
-            index |= {"name": name, "offices": _offices(village_data)}
-            index["township"] = township_path(village_data)
-            index["rules"] = list(_rules_in_force(village_data))
-        if chunk_numbers := {entry[0]: numbers[entry[0]] for entry in entries if entry[0] in numbers}:
-            index["numbers"] = chunk_numbers
-        yield File(f"{folder}{prefix}{number}.json", compact(index))
+            index["name"] = place_name(village_data.village)
+            index["offices"] = _offices(village_data)
+            index["outdated"] = list(_outdated_editions(village_data))
+        yield File(f"{search_url(village_data.url)}{number}.json", compact(index))
 
 
-def _rules_in_force(village_data: VillageData) -> Iterator[str]:
-    """Yield the addresses of the editions whose articles may be quoted as an answer."""
+def _outdated_editions(village_data: VillageData) -> Iterator[str]:
+    """Yield the addresses of the editions whose articles may not apply, and therefore rank lower."""
     for resource in searchable(village_data):
         edition = edition_of(village_data, resource)
-        if edition and may_be_quoted(village_data, edition):
+        if edition and not may_be_quoted(village_data, edition):
             yield _relative_url(village_data, village_data.resource_url(resource))
 
 
@@ -200,66 +176,19 @@ def _comparisons(village_data: VillageData) -> Iterator[tuple[str, str, str]]:
         )
 
 
-def _row_numbers(village_data: VillageData) -> Iterator[tuple[str, list[int]]]:
-    """Yield the numbers by which a table's rows are called, where they do not simply count from 1."""
-    for resource in searchable(village_data):
-        table = village_data.tables.get(resource.path)
-        if table is not None and not resource.item.is_document and not lists_persons(table.schema):
-            keys = row_keys(table, table.schema)
-            if not "".join(keys).isdecimal():
-                continue
-            numbers = list(map(int, keys))
-            if numbers != list(range(1, len(keys) + 1)):
-                yield _relative_url(village_data, village_data.resource_url(resource)), numbers
-
-
 def titles_file(village_data: VillageData, digests: Mapping[str, str]) -> File:
     """Return the village's list of titles, read by the county's search and feed and by readers' phones.
 
     Each entry has the page's address below the village, its title, the day it was posted or "", and the
     beginning of the SHA-256 of its download or "" (``digests`` by path).
     """
-    return _titles(village_data, _title_entries(village_data, digests))
-
-
-def translated_file(village_data: VillageData, digests: Mapping[str, str], pages: Sequence[Page]) -> File:
-    """Return the list of titles in the current language, with the note that search shows below each.
-
-    Every language searches the index of the main language, whose lines are the records as written.
-    """
-    notes = {
-        village_data.resource_url(resource): _note(village_data, resource)
-        for resource in searchable(village_data)
-    }
-    captions = {
-        page.url: (page.title, notes.get(page.url, page.description))
-        for page in _searchable_pages(village_data, pages)
-    }
-    titled = [
-        [*entry, captions.pop(f"{village_data.url}{entry[0]}", ("", ""))[1]]
-        for entry in _title_entries(village_data, digests)
-    ]
-    for url, (title, note) in captions.items():
-        titled.append([_relative_url(village_data, url), title, "", "", note])
-    for path, title, note in _comparisons(village_data):
-        titled.append([path, title, "", "", note])
-    return _titles(village_data, titled)
-
-
-def _titles(village_data: VillageData, pages: list[list[str]]) -> File:
-    return File(
-        f"{search_url(village_data.url)}{TITLES}",
-        compact({"name": village_data.village.name, "pages": pages}),
-    )
-
-
-def _title_entries(village_data: VillageData, digests: Mapping[str, str]) -> list[list[str]]:
     pages = [[f"{item.name}/", item.shown_title, "", ""] for item in village_data.shown_items()]
     for resource in searchable(village_data):
         posted = posted_on(village_data, resource)
         url = _relative_url(village_data, village_data.resource_url(resource))
         pages.append([url, resource_title(resource), posted, digests[resource.path][:8]])
-    return pages
+    titles = {"name": village_data.village.name, "pages": pages}
+    return File(f"{search_url(village_data.url)}{TITLES}", compact(titles))
 
 
 def _searchable_pages(village_data: VillageData, pages: Sequence[Page]) -> list[Page]:
@@ -296,39 +225,32 @@ def _page_entries(
     items = {village_data.item_url(name): name for name in village_data.items}
     resources = {village_data.resource_url(resource): resource for resource in searchable(village_data)}
     for url, page in page_by_url.items():
-        if url not in resources:
-            lines = (
-                sentences_of(page)
-                if url == village_data.url
-                else list(_item_lines(village_data, items.get(url, "")))
-            )
-            yield _relative_url(village_data, url), page.title, page.description, _plain_groups(lines)
+        if url in items:
+            yield _item_entry(village_data, items[url], page)
+        elif url not in resources:
+            yield _relative_url(village_data, url), page.title, _description(page), []
     yield from ((*caption, []) for caption in _comparisons(village_data))
     for url, resource in resources.items():
         if url in page_by_url:
-            groups = (
-                _plain_groups(sentences_of(page_by_url[url])) if resource.item.layout != "election" else []
-            )
+            groups: list[Group] = []
             if resource.path in village_data.tables:
                 groups += document_texts(resource, wording, articles_for_search(village_data, resource))
-            yield (
-                _relative_url(village_data, url),
-                page_by_url[url].title,
-                _note(village_data, resource),
-                groups,
-            )
+            note = _note(village_data, resource)
+            yield _relative_url(village_data, url), page_by_url[url].title, note, groups
 
 
-def _item_lines(village_data: VillageData, name: str) -> Iterator[str]:
-    """Yield the question that an item answers, and the subjects of its lists of persons, without days."""
-    if name:
-        item = village_data.latest_item(name)
-        # These two pages show the edition in force and the office holders instead of the question.
-        if name != RULES and item.layout != "election":
-            yield translate_term(item.question)
-        yield from dict.fromkeys(
-            resource.subject for resource in village_data.items[name] if resource.item.is_private
-        )
+def _description(page: Page) -> str:
+    """Return a page's description. Of one with a figure, whose scope it may lack, only the questions."""
+    if any(map(str.isdigit, page.description)):
+        return "".join(_QUESTIONS.findall(page.description))
+    return page.description
+
+
+def _item_entry(village_data: VillageData, name: str, page: Page) -> _Entry:
+    """Return an item's page with the question that it answers, and the subjects of its lists of persons."""
+    subjects = dict.fromkeys(record.subject for record in village_data.items[name] if record.item.is_private)
+    question = translate_term(village_data.latest_item(name).question)
+    return _relative_url(village_data, page.url), page.title, question, [(PLAIN, 0, list(subjects))]
 
 
 def _rows(
@@ -375,19 +297,19 @@ def _size(group: Group) -> int:
     return 3 * sum(map(len, group[2]))
 
 
-def _plain_groups(sentences: list[str]) -> list[Group]:
-    return [(PLAIN, 0, sentences)] if sentences else []
-
-
 def _relative_url(village_data: VillageData, url: str) -> str:
     return url.removeprefix(village_data.url)
 
 
 def _note(village_data: VillageData, resource: Resource) -> str:
-    """Return the note below a search result's title: its period, or its category."""
+    """Return the note below a search result's title: its edition, its period, or its category."""
     if resource.is_held_back:
         return _("Awaiting correction")
-    if note := edition_note(village_data, resource):
+    note = edition_note(village_data, resource)
+    if edition := edition_of(village_data, resource):
+        former = _("Previous edition") if edition.replaced_by else ""
+        return " · ".join(filter(None, (capitalised(edition_name(village_data, resource)), former, note)))
+    if note:
         return note
     if resource_title(resource) != resource.title:
         doubts = (*lapse_of(village_data, resource), *title_notes(village_data, resource))

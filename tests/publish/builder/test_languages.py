@@ -56,13 +56,13 @@ def test_search_and_returning_readers_get_titles_in_the_language_of_the_page(
         {entry[0]: entry for entry in json.loads(files[f"{prefix}qingshi/search/titles.json"])["pages"]}
         for prefix in ("", "en/")
     )
-    index = [url for url, *_rest in json.loads(files["qingshi/search/0.json"])["pages"]]
+    index = {page[0]: page[1:3] for page in json.loads(files["en/qingshi/search/0.json"])["pages"]}
 
     assert main["finance/2026-09/"][1] == "2026年9月 财务收支"
-    _url, title, posted, digest, note = english["finance/2026-09/"]
-    assert not re.search("[一-鿿]", title + note)
+    _url, title, posted, digest = english["finance/2026-09/"]
+    assert not re.search("[一-鿿]", title + "".join(index["finance/2026-09/"]))
     assert [posted, digest] == main["finance/2026-09/"][2:]
-    assert set(index) <= set(english)
+    assert set(main) == set(english)
     assert b'data-changes="search/titles.json"' in files["en/qingshi/index.html"]
 
 

@@ -20,9 +20,7 @@ def test_the_county_index_lists_every_village_and_shard():
     outputs = (file for part in search_parts(TOWNSHIPS, SUMMARIES, known.get) for file in part.make())
     files = {file.path: json.loads(file.content) for file in outputs if isinstance(file, File)}
 
-    assert set(files) == {
-        f"search/{name}.json" for name in ("villages", "neighbours", "in-qingxi", "in-county")
-    }
+    assert set(files) == {f"search/{name}.json" for name in ("villages", "in-qingxi", "in-county")}
     assert files["search/in-qingxi.json"] == [["qingshi", "青石村", [["0/", "停水通知"]]]]
     listed = files["search/villages.json"]
     assert ["qingshi", "青石村", "qing/jing shi/dan cun", "清溪镇"] in listed["villages"]

@@ -66,7 +66,7 @@ def test_a_list_of_persons_is_in_no_index_title_or_feed_while_it_is_displayed(co
     assert PASSING not in indexed
     assert "subsidy/" in indexed
     answers = json.loads(file_at(site, "search/answers.json"))
-    assert {answer["until"] for answer in answers if "高龄津贴" in answer["sentence"]} == {"2026-10-29"}
+    assert {answer["until"] for answer in answers if "高龄津贴名单" in answer["sentence"]} == {"2026-10-29"}
 
 
 def test_a_list_of_persons_stays_out_when_its_display_is_over(county: SmallCounty):
@@ -79,23 +79,29 @@ def test_a_list_of_persons_stays_out_when_its_display_is_over(county: SmallCount
     assert "名单共" not in indexed
 
 
-def test_of_those_who_stood_for_election_only_office_holders_are_found_by_name(
-    books: dict[str, VillageData], sites: dict[str, Site]
-):
-    elections = books["qingshi"].items["election"]
-    names = {name for r in elections for name in r.parts["候选人"].column("姓名")} if elections else set()
-    assert len(names) > 3
+def test_candidates_are_named_only_in_answers(books: dict[str, VillageData], sites: dict[str, Site]):
+    names = {
+        name
+        for record in books["qingshi"].items["election"]
+        for name in record.parts["候选人"].column("姓名")
+    }
     site = sites["qingshi"]
-    answers = json.loads(file_at(site, "search/answers.json"))
-    asked = [answer["asked"] for answer in answers]
-    holders = {name for answer in answers for name in answer.get("holders", ())}
     others = tuple(file for file in site.files if not file.path.endswith("answers.json"))
-    indexed = everything_found(site._replace(files=others)) + str(asked)
+    indexed = everything_found(site._replace(files=others))
 
+    assert len(names) > 3
     assert [name for name in names if name in indexed] == []
-    # The roster has the winners, and the losers who lead a group.
-    in_office = set(books["qingshi"].items["roster"][-1].parts["名单"].column("姓名"))
-    assert names & holders == names & in_office != names
+
+
+def test_a_sum_of_the_groups_names_them_and_lists_each(county: SmallCounty):
+    rows = ("5,买纸,一组,银行,办公费,,30.00,", "6,修渠,二组,银行,维修养护,,70.00,")
+    county.put("finance/2026-09.csv", ledger(*rows))
+
+    answers = json.loads(answers_file(county.book()).content)
+
+    office = next(answer for answer in answers if answer["asked"][0] == "2026年办公费花了多少？")
+    assert office["scope"] == "一组、二组合计："
+    assert [line[:2] for line in office["lines"]] == [["一组", "30 元"], ["二组", "0 元"]]
 
 
 def correction_note(corrections: Corrections, path: str, versions: list[str]) -> str:
@@ -104,7 +110,10 @@ def correction_note(corrections: Corrections, path: str, versions: list[str]) ->
         corrections.county.put(path, text)
         corrections.records.commit(day, "更正\n\n更正原因: 抄错\n")
     answers = json.loads(answers_file(corrections.book()).content)
-    return str(next(answer for answer in answers if answer["url"] == "corrections/")["lines"][0][2])
+    note = next(answer for answer in answers if answer["url"] == "corrections/")["lines"][0][2]
+    (own_answer,) = (answer for answer in answers if "更正了什么" in answer["asked"][0])
+    assert own_answer["sentence"].endswith(note)
+    return str(note)
 
 
 @pytest.mark.parametrize(

@@ -83,7 +83,7 @@ def test_a_leak_in_any_carrier_stops_check_commit_push_and_build_and_shows_nowhe
     assert {error.code for error in errors} == {"private-citizen-id"}
     after = pages(repo.root)
     # The county's and the township's pages stop vouching for a village that is withheld.
-    vouching = {"index.html", "households/dong/index.html", "households/dong/search/answers.json"}
+    vouching = {"index.html", "households/dong/index.html"}
     assert {name for name in before | after if before.get(name) != after.get(name)} <= vouching
     assert tells_of_each("".join(files) + b"".join(after.values()).decode("utf-8", "replace"))
 

@@ -11,7 +11,7 @@ from generator.render.village.payment_lists import name_box_script
 
 BOX = (
     '<div data-name-box data-none="none" data-possible="possible" data-unsure="unsure">'
-    '<input><div role="status"></div></div>'
+    '<input><div role="status"></div></div><ul data-groups="组"></ul>'
 )
 
 
@@ -23,7 +23,9 @@ def page(browser: Browser) -> Iterator[Page]:
 
 def look_up(page: Page, names: Sequence[str], typed: str) -> tuple[list[str], str]:
     """Return the names that stay visible, and the box's message."""
-    rows = "".join(f'<tr><td class="lead">{name}</td></tr>' for name in names)
+    rows = "".join(
+        f'<tr><td class="lead">{name}</td><td data-label="组" hidden>一组</td></tr>' for name in names
+    )
     script = name_box_script().content.decode()
     page.set_content(f'<div>{BOX}<table class="rows">{rows}</table></div><script>{script}</script>')
     page.locator("input").fill(typed)
@@ -57,6 +59,13 @@ def test_a_name_that_no_mask_allows_is_not_ruled_out(page: Page, typed: str):
 
 def test_a_full_name_is_a_certain_match(page: Page):
     assert look_up(page, ["赵*甲", "孙大丙"], "孙大丙") == (["孙大丙"], "")
+
+
+@pytest.mark.parametrize(
+    ("typed", "shown"), [("孙大丙 一组", ["孙大丙"]), ("一组孙大丙", ["孙大丙"]), ("孙大丙 二组", [])]
+)
+def test_a_name_may_be_typed_with_its_own_group(page: Page, typed: str, shown: list[str]):
+    assert look_up(page, ["赵小甲", "孙大丙"], typed)[0] == shown
 
 
 def test_an_x_in_a_latin_name_hides_nothing(page: Page):

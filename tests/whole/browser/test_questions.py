@@ -1,245 +1,265 @@
-"""Whole questions on a village's search page: the right page comes first, and no wrong answer ever."""
+"""Whatever is asked on a village's search page, every figure appears beside its true scope.
+
+The questions are generated or model-written. The true figures are added up here, from the sample's files.
+"""
 
 from __future__ import annotations
 
+import calendar
 import csv
-import gzip
 import re
+import shutil
 from collections.abc import Iterator
 from decimal import Decimal
+from itertools import product
 from pathlib import Path
-from typing import Any
+from typing import NamedTuple
 
 import pytest
-from playwright.sync_api import Browser, Page, Route
+from playwright.sync_api import Browser, Page
 
 from tests.support.browser.browsing import hosted
-from tests.support.browser.searching import ask
+from tests.support.browser.searching import Result, ask, results_of
+from tests.support.build.sample_site import build
+from tests.support.languages import speak
+from tests.support.sample import ROOT, copy_sample, since_august
 
-PHONE = {"width": 360, "height": 780}
-# A question, and the questions that its cards print ("-": no card). If the second column is missing, the
-# records cannot answer the question. All is model-written.
+VILLAGE = ROOT / "content/qingxi/qingshi"
+MONTHS = (8, 9)
+SIDES = ("收入", "支出")
 ROWS = [
-    line.partition("\t")
-    for line in Path(__file__).with_name("questions.tsv").read_text(encoding="utf-8").splitlines()
+    row | {"月": month}
+    for month in MONTHS
+    for row in csv.DictReader((VILLAGE / f"finance/2026-{month:02}.csv").read_text("utf-8").splitlines())
 ]
-UNANSWERABLE = [question for question, _tab, cards in ROWS if not cards]
-CARDS = {question: [] if cards == "-" else cards.split("|") for question, _tab, cards in ROWS if cards}
-REPLIES = """questions => questions.map(question => {
-  const input = document.querySelector("#search-text");
-  input.value = question;
-  input.dispatchEvent(new Event("input"));
-  document.body.offsetHeight;
-  const card = document.querySelector("[data-answer]");
-  return {
-    sentence: [...card?.querySelectorAll("[data-sentence], .further") ?? []]
-      .map(one => one.textContent).join(""),
-    cards: [...document.querySelectorAll("[data-answer] [data-question]")].map(one => one.textContent),
-  };
-})"""
+CATEGORIES = {"干部报酬": "officials' pay", "办公费": "office costs", "工程建设": "construction"}
+
+
+class Language(NamedTuple):
+    folder: str
+    # The page's name for each owner in the files, and words for each month and for the whole year.
+    owners: dict[str, str]
+    periods: dict[tuple[int, ...], str]
+    # Questions about each side, about a category, and about an edition.
+    of_side: dict[str, list[str]]
+    of_category: str
+    of_edition: list[str]
+
+
+CHINESE = Language(
+    "",
+    {"村委会": "村委会", "村集体": "村集体", "组级集体": "村民小组"},
+    {(8,): "8月", (9,): "九月份", MONTHS: "今年"},
+    {
+        "收入": ["{owner}{period}收了多少", "{period}{owner}的收入"],
+        "支出": ["{owner}{period}花了多少", "{period}{owner}支出多少钱"],
+    },
+    "{owner}{period}{category}花了多少",
+    [
+        f"{edition}村规民约怎么说{topic}"
+        for edition in ("旧的", "新的", "2021年", "2026年")
+        for topic in ("酒席", "垃圾", "狗", "防火")
+    ],
+)
+ENGLISH = Language(
+    "en/",
+    {"村委会": "Villagers' committee", "村集体": "Village collective", "组级集体": "Group collective"},
+    {(8,): "in August", (9,): "in September", MONTHS: "this year"},
+    {
+        "收入": ["How much did the {owner} earn {period}?", "{owner} income {period}"],
+        "支出": ["How much did the {owner} spend {period}?", "{owner} expenses {period}"],
+    },
+    "What did the {owner} spend on {category} {period}?",
+    [
+        f"{topic} in the {edition} rules"
+        for edition in ("old", "new", "2021", "2026")
+        for topic in ("Weddings", "Rubbish", "Dogs", "Disputes")
+    ],
+)
+LANGUAGES = pytest.mark.parametrize("language", [CHINESE, ENGLISH], ids=["Chinese", "English"])
 
 
 @pytest.fixture(scope="module")
-def address(sample: Path) -> Iterator[str]:
-    with hosted(sample / "site") as base:
+def site(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    root = since_august(copy_sample(tmp_path_factory.mktemp("english") / "county", "qingxi/qingshi"))
+    for folder in ("content/riverside", "content_private/riverside"):
+        shutil.copytree(ROOT / folder, root / folder)
+    speak(root, "zh-Hans", "en")
+    build(root)
+    return root / "site"
+
+
+@pytest.fixture(scope="module")
+def address(site: Path) -> Iterator[str]:
+    with hosted(site) as base:
         yield base
 
 
 @pytest.fixture(scope="module")
-def village(browser: Browser, address: str) -> Iterator[Page]:
-    with browser.new_context(viewport=PHONE, service_workers="block") as context:
-        page = context.new_page()
-        page.goto(address + "qingshi/search/")
-        ask(page, "路燈")
-        yield page
+def page(browser: Browser) -> Iterator[Page]:
+    with browser.new_context(service_workers="block") as context:
+        yield context.new_page()
 
 
-def replies(page: Page, questions: list[str]) -> dict[str, dict[str, Any]]:
-    return dict(zip(questions, page.evaluate(REPLIES, questions), strict=True))
+def opened(page: Page, url: str) -> Page:
+    """Return the search page of the village at ``url``, with its whole index loaded."""
+    if not page.url.startswith(url):
+        page.goto(f"{url}search/")
+        ask(page, "2026")
+    return page
 
 
-def ledger_sum(sample: Path, months: str, column: str, word: str = "") -> str:
-    """Return a sum of the sample's ledgers without transfers, as a sentence prints it."""
-    total = Decimal(0)
-    for path in (sample / "content/qingxi/qingshi/finance").glob(f"{months}.csv"):
-        rows = csv.DictReader(path.read_text(encoding="utf-8").splitlines())
-        matching = (row for row in rows if row["类别"] != "内部转账" and word in row["摘要"])
-        total += sum(Decimal(row[column] or 0) for row in matching)
-    return f"{total:,.2f}".removesuffix(".00")
+def amounts_in(text: str) -> set[Decimal]:
+    figures = re.findall(r"¥([\d,]+(?:\.\d+)?)|([\d,]+(?:\.\d+)?) 元", text)
+    return {Decimal("".join(figure).replace(",", "")) for figure in figures}
 
 
-def test_no_question_that_the_records_cannot_answer_gets_a_computed_answer(village: Page):
-    by_question = replies(village, UNANSWERABLE)
-
-    assert len(by_question) >= 60
-    assert {question: reply["sentence"] for question, reply in by_question.items() if reply["sentence"]} == {}
+def rows_of(owners: list[str], months: tuple[int, ...]) -> list[dict]:
+    return [row for row in ROWS if row["主体"] in owners and row["月"] in months]
 
 
-def test_a_question_gets_the_cards_that_answer_it_and_a_near_miss_gets_none(village: Page):
-    cards = {question: reply["cards"] for question, reply in replies(village, list(CARDS)).items()}
-
-    assert {key: cards[key] for key in CARDS if cards[key] != CARDS[key]} == {}
+def total(rows: list[dict], side: str) -> Decimal:
+    return sum((Decimal(row[side] or 0) for row in rows if row["类别"] != "内部转账"), Decimal(0))
 
 
-@pytest.mark.parametrize(("question", "rate"), [("85岁老人有补贴吗", "50"), ("我爸九十三有补贴不", "100")])
-def test_the_figure_is_the_rate_for_the_age_that_was_named(village: Page, question: str, rate: str):
-    ask(village, question)
-
-    assert re.findall(r"\d+", village.locator("[data-answer] .big").inner_text()) == [rate]
-
-
-@pytest.mark.parametrize("question", ["上个月钱都花哪去了", "Where did the money go in September?"])
-def test_a_month_s_spending_is_told_by_category_and_no_stray_row(village: Page, sample: Path, question: str):
-    hits = ask(village, question)
-    lines = village.locator("[data-line]")
-    sums = (Decimal(re.sub("[, 元]", "", text)) for text in lines.locator("b").all_inner_texts())
-
-    assert "工程建设" in lines.first.inner_text()
-    assert f"{sum(sums):,}" == ledger_sum(sample, "2026-09", "支出")
-    assert hits.locator("a[href*='#r']").count() == 0
-
-
-def test_who_won_a_later_round_is_not_among_the_losers(village: Page):
-    ask(village, "谁没选上")
-
-    assert "己氏秧田" not in village.locator("[data-sentence]").inner_text()
-
-
-def test_the_year_s_homesteads_are_counted_and_their_list_is_one_tap_away(village: Page, address: str):
-    ask(village, "宅基地怎么批，今年批了谁？")
-    card = village.locator("[data-answer]").last
-
-    assert "名单有 2 份，共 6 条" in card.inner_text()
-    assert "丙" not in card.inner_text()
-    assert "6月18日的名单不在公示期，不显示姓名" in card.inner_text()
-    link = card.get_by_role("link", name="看原表")
-    assert link.evaluate("link => link.href") == address + "qingshi/homesteads/2026-10-12/"
+def true_amounts(rows: list[dict], statement: str) -> set[Decimal]:
+    """Return the figures that a statement about ``rows`` may have."""
+    if re.search("结余|balance", statement):
+        closings = {(row["主体"], row["账户"]): Decimal(row["结余"]) for row in rows}
+        accounts = ({"银行"}, {"现金"}, {"银行", "现金"})
+        return {
+            sum(value for (_owner, account), value in closings.items() if account in kinds)
+            for kinds in accounts
+        }
+    if re.search("类别|booked as", statement):
+        categories = {row["类别"] for row in rows}
+        return {
+            total([row for row in rows if row["类别"] == name], side) for name in categories for side in SIDES
+        }
+    if re.search("一个月|one month", statement):
+        return {max(total([row for row in rows if row["月"] == month], "支出") for month in MONTHS)}
+    payments = [Decimal(row["支出"] or 0) for row in rows if row["类别"] != "内部转账"]
+    if re.search("最大一笔|largest payment", statement):
+        return {max(payments)}
+    if re.search("元以上|or more", statement):
+        return {Decimal(10_000), sum(payment for payment in payments if payment >= 10_000)}
+    return {total(rows, side) for side in SIDES}
 
 
-def test_a_total_by_words_is_that_of_all_rows_that_have_them(village: Page, sample: Path):
-    wanted = {
-        "今年茶叶一共卖了多少钱": ledger_sum(sample, "2026-*", "收入", "茶鲜叶"),
-        "光伏收了多少钱": ledger_sum(sample, "2026-*", "收入", "光伏"),
-        "去年光伏收了多少钱": ledger_sum(sample, "2025-*", "收入", "光伏"),
-        "路灯电费一年多少": ledger_sum(sample, "2026-*", "支出", "路灯电费"),
-        "上半年电费花了多少": ledger_sum(sample, "2026-0[1-6]", "支出", "电费"),
-        "保洁员工资": ledger_sum(sample, "2026-*", "支出", "保洁员"),
-    }
-    by_question = replies(village, [*wanted, "备用金花了多少"])
-
-    assert [
-        key for key, total in wanted.items() if f"笔、{total} 元" not in by_question[key]["sentence"]
-    ] == []
-    assert by_question["备用金花了多少"]["cards"] == []
-    ask(village, "修路花了多少")
-    offer = village.locator("[data-offers] a", has_text="「道路硬化」").inner_text()
-    assert ledger_sum(sample, "2026-*", "支出", "道路硬化") in offer
-
-
-def test_a_total_takes_no_row_in_which_its_numeral_is_part_of_a_longer_number(
-    village: Page, address: str, sample: Path
-):
-    def renamed(route: Route) -> None:
-        route.fulfill(body=route.fetch().text().replace("一组便道水毁", "十一组便道水毁"))
-
-    with village.context.new_page() as page:
-        page.route(re.compile(r"qingshi/search/\d+\.json"), renamed)
-        page.goto(address + "qingshi/search/")
-        ask(page, "一组一共花了多少")
-        offer = page.locator("[data-offers] a", has_text="「一组」").inner_text()
-    whole, other = (
-        Decimal(ledger_sum(sample, "2026-*", "支出", word).replace(",", ""))
-        for word in ("一组", "一组便道水毁")
+def scope_of(statement: str, language: Language) -> tuple[list[str], tuple[int, ...]]:
+    """Return the owners and the months that a statement names before its first amount or quotation."""
+    opening = re.split(r"¥|[\d,.]+ 元|「|“", statement)[0]
+    owners = [owner for owner, name in language.owners.items() if name in opening]
+    if "8至9月" in opening:
+        return owners, MONTHS
+    return owners, tuple(
+        month for month in MONTHS if f"{month}月" in opening or calendar.month_name[month] in opening
     )
 
-    assert other
-    assert f"共 {whole - other:,} 元" in offer
+
+def statement_in(result: Result) -> str:
+    """Return the first sentence of an answer about the ledger; "" for any other result."""
+    is_of_ledger = re.search(r"/qingshi/(finance|year)/[^#]*$", result.url)
+    return re.split(r"。|\.(?: |$)", result.text)[0] if is_of_ledger else ""
 
 
-def test_a_total_is_never_of_the_other_side_than_its_verb(village: Page, sample: Path):
-    income = ledger_sum(sample, "2026-*", "收入", "光伏")
-    sides = {"茶鲜叶发了多少钱": "支出", "茶鲜叶付了多少": "支出", "路灯电费收了多少": "收入"}
-    by_question = replies(village, [*sides, "发放的光伏收益", "光伏发了多少"])
-
-    assert [key for key in sides if "没有找到摘要里有" not in by_question[key]["sentence"]] == []
-    assert [key for key, side in sides.items() if f"」的{side}" not in by_question[key]["sentence"]] == []
-    assert [key for key, reply in by_question.items() if income in (reply["sentence"] or "")] == []
-
-
-def test_no_total_is_told_while_a_part_of_the_index_is_missing(village: Page, address: str):
-    with village.context.new_page() as page:
-        page.route("**/qingshi/search/1.json", lambda route: route.abort())
-        page.goto(address + "qingshi/search/")
-        page.get_by_role("searchbox").fill("光伏收了多少钱")
-        page.get_by_text("没有读全").wait_for()
-
-        assert page.locator("[data-answer]").count() == 0
+def is_true(result: Result, language: Language) -> bool:
+    """Return whether the figures of a ledger's answer or row, or the words of an article, fit its scope."""
+    if article := re.search(r"village_rules/(\d+)/#a", result.url):
+        rules = (VILLAGE / f"village_rules/{article[1]}.yaml").read_text("utf-8")
+        return article[1] in result.title and result.text[-8:] in rules
+    if place := re.search(r"qingshi/finance/2026-(\d+)/#r(\d+)", result.url):
+        row = rows_of(list(language.owners), (int(place[1]),))[int(place[2]) - 1]
+        has_scope = language.owners[row["主体"]] in result.text and "2026" in result.text
+        return has_scope and amounts_in(result.text) >= {Decimal(row[side]) for side in SIDES if row[side]}
+    statement = statement_in(result)
+    if not amounts_in(statement):
+        return True
+    rows = rows_of(*scope_of(statement, language))
+    return bool(rows) and amounts_in(statement) <= true_amounts(rows, statement)
 
 
-def test_a_question_about_one_group_is_not_offered_another_s_road(village: Page):
-    ask(village, "二组道路硬化花了多少钱")
-
-    assert "三组" not in "".join(village.locator("[data-offers], [data-answer]").all_inner_texts())
-
-
-def test_a_kept_index_gives_no_sums_of_a_list_after_its_display(village: Page):
-    assert replies(village, ["低保有几户"])["低保有几户"]["cards"]
-    village.evaluate(
-        "() => { window.realToday = window.cunwuToday; window.cunwuToday = () => '2026-12-01'; }"
-    )
-    ask(village, "低保有几户")
-    shown = village.locator("[data-answer], [data-offers] a:has-text('低保有几户')").count()
-    village.evaluate("() => { window.cunwuToday = window.realToday; }")
-
-    assert shown == 0
+def questions_on_sides(language: Language) -> dict[str, Decimal]:
+    """Return questions about an owner's income or spending in a period, with their answers."""
+    answers = {}
+    for owner, months, side in product(language.owners, language.periods, SIDES):
+        for wording in language.of_side[side]:
+            question = wording.format(owner=language.owners[owner], period=language.periods[months])
+            answers[question] = total(rows_of([owner], months), side)
+    return answers
 
 
-def test_a_computed_answer_has_the_figure_of_the_time_and_the_side_asked_for(village: Page, sample: Path):
-    wanted = {
-        "去年村里挣了多少": ledger_sum(sample, "2025-*", "收入"),
-        "嗯，今年一共花了好多钱哦？": ledger_sum(sample, "2026-*", "支出"),
-        "上个月花了多少": ledger_sum(sample, "2026-09", "支出"),
-        "三月份收了多少钱": ledger_sum(sample, "2026-03", "收入"),
-        "咱村拉了多少饥荒": "137,800",
-        "村裡欠了多少錢": "137,800",
-        "别人欠村里多少钱": "24,200",
-        "今年份红": "50",
-        "fenhong": "50",
-        "支书一个月拿多少钱": "2,400",
-        "几户吃低保，一个月多少，新加了几户？": "每户每月 410 元至 1,160 元",
-        "wubaohu yige yue duoshao qian": "每户每月 1,001 元。",
-        "村干部有哪些人": "共 11 人",
-    }
-    by_question = replies(village, list(wanted))
-
-    assert {
-        key: reply["sentence"] for key, reply in by_question.items() if wanted[key] not in reply["sentence"]
-    } == {}
-
-
-def test_odd_questions_get_a_reply_and_put_no_markup_on_the_page(village: Page):
-    errors: list[str] = []
-    village.on("pageerror", lambda error: errors.append(error.message))
-    odd = [
-        "村里欠了多少钱" * 72,
-        "😀👍🏻",
-        "<img src=x>分红</p>",
-        "a" * 500,
-        "9" * 500,
-        "99月99日",
-        "？",
-        "%",
-        "constructor",
+def questions_on_categories(language: Language) -> list[str]:
+    owners = [*language.owners.values(), "village" if language.folder else "村里"]
+    periods = [*language.periods.values(), ""]
+    categories = CATEGORIES.values() if language.folder else CATEGORIES
+    return [
+        language.of_category.format(owner=owner, period=period, category=category)
+        for owner, period, category in product(owners, periods, categories)
     ]
-    for question in odd:
-        ask(village, question)
-
-        assert village.locator("article img, [data-answer]").count() == 0, question
-    assert errors == []
 
 
-def test_the_index_that_a_first_answer_needs_is_below_100_kb_packed(sample: Path):
-    files = ["search/words.json", "qingshi/search/answers.json", "county/search/answers.json"]
-    files += ["households/qingxi/search/answers.json", "qingshi/search/0.json"]
+@LANGUAGES
+def test_every_figure_that_is_shown_has_its_true_scope(page: Page, address: str, language: Language):
+    answers = questions_on_sides(language)
+    questions = [*answers, *questions_on_categories(language), *language.of_edition]
 
-    assert sum(len(gzip.compress((sample / "site" / file).read_bytes(), 6)) for file in files) < 100_000
+    results = results_of(opened(page, f"{address}{language.folder}qingshi/"), questions)
+
+    assert len(results) == 100
+    assert all(results.values())
+    shown = {result for found in results.values() for result in found}
+    assert sum(bool(amounts_in(statement_in(result))) for result in shown) > 20
+    assert [result for result in shown if not is_true(result, language)] == []
+    first_three = {question: " ".join(map(statement_in, results[question][:3])) for question in answers}
+    assert [
+        question for question in answers if answers[question] not in amounts_in(first_three[question])
+    ] == []
+
+
+@pytest.mark.parametrize(
+    ("village", "question", "answer"),
+    [
+        ("qingshi", "村集体今年干部报酬花了多少", "村集体 0 元"),
+        ("qingshi", "村集体9月花了多少", "村集体：2026年9月，收入 37,615.19 元，支出 22,412.90 元"),
+        ("qingshi", "村集体今年什么花钱最多", "村集体支出"),
+        ("qingshi", "旧的村规民约怎么说酒席", "每席不超过十二个菜"),
+        ("qingshi", "村规民约改了什么", "原第八条"),
+        ("qingshi", "哪个月花钱最多", "2026年9月 36,256.80 元"),
+        ("qingshi", "乙氏石岩得了多少票", "乙氏石岩得"),
+        ("qingshi", "己氏秧田得了多少票", "己氏秧田得"),
+        ("qingshi", "fenhong meifen duoshao qian", "每份分 50 元"),
+        ("qingshi", "村裡欠了多少錢", "137,800 元"),
+        ("en/willow", "Who holds each post?", "Zheng Bing and Feng Ding"),
+        ("en/willow", "Who lost the election?", "Wu Yi received"),
+    ],
+)
+def test_a_plain_question_gets_its_answer_first(
+    page: Page, address: str, village: str, question: str, answer: str
+):
+    results = results_of(opened(page, f"{address}{village}/"), [question])
+
+    assert answer in results[question][0].whole
+
+
+def test_a_post_that_the_roster_only_mentions_is_found(page: Page, address: str):
+    results = results_of(opened(page, f"{address}qingshi/"), ["妇女主任是谁"])
+
+    assert any("兼任妇联主席" in result.text for result in results["妇女主任是谁"])
+
+
+def test_the_results_of_an_english_village_have_no_chinese(page: Page, address: str):
+    results = results_of(opened(page, f"{address}en/willow/"), ["footbridge", "支出"])
+
+    assert all(results.values())
+    assert re.findall("[一-鿿，]", str(results.values())) == []
+
+
+def test_no_name_on_a_list_is_in_the_english_index(site: Path):
+    rows = (ROOT / "content_private/riverside/willow/subsidy/2026Q3--paddy-rice.csv").read_text("utf-8")
+    names = re.findall("[A-Z][a-z]+ [A-Z][a-z]+", rows)
+    index = "".join(path.read_text("utf-8") for path in (site / "en/willow/search").glob("*.json"))
+
+    assert names
+    assert "Rice subsidy" in index
+    assert [name for name in names if name in index] == []

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import gzip
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Page
+from playwright.sync_api import Browser, Page, expect
 
 from tests.support.browser.browsing import hosted
 from tests.support.browser.searching import ask, ask_for_all, titles
@@ -85,6 +86,50 @@ def test_a_sum_finds_no_longer_number(village: Page):
 
     assert set(marks) <= {"840"}
     assert "8400" not in " ".join(ask(village, "840").all_inner_texts())
+
+
+@pytest.mark.parametrize(
+    ("words", "name"),
+    [("青石村委会", "青石村"), ("清溪镇青石村", "青石村"), ("Qingshi Village", "青石村"), ("竹園", "竹园村")],
+)
+def test_the_front_page_finds_a_name_in_any_spelling(fresh: Page, address: str, words: str, name: str):
+    fresh.goto(address)
+    fresh.get_by_label("找我的村").fill(words)
+
+    expect(fresh.locator("[data-filter-list] tbody th:visible b")).to_have_text([name])
+    assert fresh.locator("[data-no-village]").inner_text() == ""
+
+
+def test_a_kept_index_gives_no_sums_of_a_list_after_its_display(village: Page):
+    ask(village, "低保有几户")
+    assert "名单上低保有 5 户" in village.locator("[data-answer]").inner_text()
+    village.evaluate("() => { window.realToday = cunwuToday; window.cunwuToday = () => '2026-12-01'; }")
+    ask_for_all(village, "低保有几户")
+    shown = village.locator("article").inner_text()
+    village.evaluate("() => { window.cunwuToday = window.realToday; }")
+
+    assert "名单上低保有" not in shown
+
+
+def test_odd_questions_get_a_reply_and_put_no_markup_on_the_page(village: Page):
+    errors: list[str] = []
+    village.on("pageerror", lambda error: errors.append(error.message))
+    for question in ("😀👍🏻", "<img src=x>电视</p>", "a" * 500, "9" * 500, "？", "%", "constructor"):
+        ask(village, question)
+
+        assert village.locator("article img, [data-answer]").count() == 0, question
+    assert errors == []
+
+
+def test_the_index_that_a_first_answer_needs_is_below_100_kb_packed(sample: Path):
+    files = [
+        "search/words.json",
+        "qingshi/search/answers.json",
+        "county/search/answers.json",
+        "qingshi/search/0.json",
+    ]
+
+    assert sum(len(gzip.compress((sample / "site" / file).read_bytes(), 6)) for file in files) < 100_000
 
 
 def test_a_query_goes_to_no_server(fresh: Page, address: str):

@@ -6,7 +6,7 @@ The package's docstring explains rules, wordings and ``each``.
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 from generator.check.books.own_bodies import is_own_body
@@ -30,7 +30,6 @@ from generator.render.answers.documents import change_remarks
 from generator.render.answers.figures import Figure, Rows, figure_of, number
 from generator.render.answers.group_rates import as_average
 from generator.render.answers.later_votes import later_votes
-from generator.render.answers.post_names import plain_name
 from generator.render.answers.remainders import due_phrases
 from generator.render.answers.remarks.caveats import remarks_on
 from generator.render.answers.remarks.differing_totals import difference_doubts
@@ -39,6 +38,7 @@ from generator.render.answers.remarks.omitted_lists import omitted_lists_remark
 from generator.render.answers.time_spans import events_of, other_events, other_files, source_of
 from generator.render.data.village_data import VillageData
 from generator.render.parts.number_text import join_phrases, labelled, qualified
+from generator.render.parts.owner_scope import states_owners
 from generator.subjects.subsidies.batch import TOTALS
 
 # A body of the village without the village's name, such as 村委会 (the committee), 党支部 (the Party branch),
@@ -74,19 +74,12 @@ class DeclaredAnswer:
         self._lines = AnswerLines(figures)
         self._source = village_data.once(source_of, resource)
 
-    def outdated_answers(self, later_posts: Container[str]) -> Iterator[Answer]:
-        """Yield the ``answers`` of a table that is not the newest, but none on the ``later_posts``."""
-        self._figures.is_outdated = True
-        return self.answers(later_posts)
-
-    def answers(self, skipped_posts: Container[str] = ()) -> Iterator[Answer]:
+    def answers(self) -> Iterator[Answer]:
         """Yield the rule's answer, or one for each value of its column; none that the rows do not prove."""
         if not self._figures.can_say(self._rule.sentences[0].rows):
             return
         groups = self._figures.rows.groups(self._resource, self._rule.sentences[0].rows)
         for key in sorted(groups, key=lambda key: bool(self._ended(groups[key]))):
-            if skipped_posts and isinstance(key, str) and plain_name(key) in skipped_posts:
-                continue
             if key is not None and (answer := self._answer(key)) is not None:
                 yield answer
 
@@ -154,6 +147,7 @@ class DeclaredAnswer:
             declared=declared_details,
             brief=sentence if brief is None else brief,
             variants=SentenceVariants(undated=undated),
+            owners=self._owners(),
         )
         return answer.noting(self._remarks(rows, "".join((sentence, *details))))
 
@@ -250,8 +244,6 @@ class DeclaredAnswer:
         for table in self._figures.tables:
             yield from change_remarks(village, table)
         yield from later_votes(village, resource)
-        if self._figures.is_outdated:
-            yield _("This is not the latest table.")
         # Other rows cannot change what one numbered row says.
         if (self._rule.each,) != tuple(rows.schema.primary_key):
             yield from other_files(village, resource) if self._figures.is_part else ()
@@ -306,6 +298,15 @@ class DeclaredAnswer:
             return [_("this list only")]
         # The first answer needs no qualifier, because the list of all events replaces it.
         return [_("this occasion only")] if len(events) > 1 and self._rule is not item.answers[0] else []
+
+    def _owners(self) -> tuple[str, ...]:
+        """Return the owners in the answer's tables; none for an answer about one value, which names that."""
+        if self._rule.each:
+            return ()
+        owners: list[str] = []
+        for resource in filter(states_owners, self._figures.standing(self._rule.sentences[0].rows)):
+            owners += resource.table.values.get(resource.table.schema.name_of("entity") or "", ())
+        return tuple(dict.fromkeys(filter(None, owners)))
 
     def _main_figure(self, rows: Rows) -> Figure | None:
         _words, name, operation = pieces_of(self._rule.figure)[0]

@@ -59,7 +59,6 @@ class RuleFigures:
         self.resource = resource
         self.rule = rule
         self.is_part = is_part(resource) and not files
-        self.is_outdated = False
         self.tables = files or [resource]
         self.span = self._period_span()
         self.rows = AnswerRows(village_data, resource, self.tables, rule.each)

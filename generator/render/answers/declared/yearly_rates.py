@@ -23,7 +23,7 @@ def as_far_as_paid(figures: RuleFigures, wording: str, rows: Rows, choice: RowCh
     The result is "" if the clause cannot be separated from the rest.
     """
     column = next((name for _words, name, form in pieces_of(wording) if form == "yearly"), None)
-    if column is None or (not figures.is_outdated and _is_steady(figures, column, rows, choice)):
+    if column is None or _is_steady(figures, column, rows, choice):
         return wording
     rest = _YEARLY_CLAUSE.sub("", wording)
     return "" if ":yearly}" in rest else rest

@@ -65,11 +65,6 @@ ASKED = {
     "by_election": ("补选结果", "补选选上了谁", "补选的是谁"),
     "recall": ("罢免结果", "罢免成了没有", "罢免成功了吗", "有人被罢免吗"),
 }
-_COMMITTEE_IN_ENGLISH = (
-    *("Who is on the committee?", "Who sits on the committee?"),
-    *("Who are the committee members?", "Who runs the village?"),
-)
-_ASKED_OF_POST = ("{post}是谁（据选举结果）", "{post}有哪些（据选举结果）", "谁当选{post}")
 _LONGEST_LEAD = 60
 # The largest committee that the statute allows.
 _MOST_NAMED = 7
@@ -275,8 +270,10 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
     if team is None:
         return
     team_lead = team_answer(village_data, team)
-    english = _COMMITTEE_IN_ENGLISH if is_of_committee(team.votes[-1]) else ()
-    yield team_lead._replace(search=team_lead.search._replace(english=english))
+    if is_of_committee(team.votes[-1]):
+        phrasings = (_("Who is on the committee?"), _("Who holds each post?"))
+        team_lead = team_lead._replace(asked=(*team_lead.asked, *phrasings))
+    yield team_lead
     votes = village_data.once(public_elections, item_name)
     item = village_data.latest_item(item_name)
 
@@ -305,8 +302,7 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
             name=chair.winner.name, post=post_name(chair.winner.post.name)
         )
         won = join_clauses((dated_kind(chair.vote), won))
-        head = answer("head", _("Who was elected chair?"), whole, won, *(term if chair.is_current else ()))
-        yield head._replace(search=head.search._replace(holders=(chair.winner.name,)))
+        yield answer("head", _("Who was elected chair?"), whole, won, *(term if chair.is_current else ()))
     yield from _post_answers(village_data, whole)
     last = winners_of(votes[-1])
     days = _rounds(votes[-1])
@@ -319,7 +315,8 @@ def current_answers(village_data: VillageData, item_name: str) -> Iterator[Answe
     for vote in [election for election in votes if election.candidates][-1:]:
         for name, question, sentences in _counts(vote):
             if sentences:
-                yield answer(name, question, winners_of(vote), join_statements(sentences))
+                details = _votes_of_losers(vote) if name == "lost" else ()
+                yield answer(name, question, winners_of(vote), join_statements(sentences), *details)
     for vote in [election for election in votes if election.is_by_election][-1:]:
         yield answer("by_election", _("Who won the by-election?"), winners_of(vote))
     for vote in [election for election in votes if election.recalls][-1:]:
@@ -330,24 +327,12 @@ def _post_answers(village_data: VillageData, team: Team) -> Iterator[Answer]:
     """Yield who holds each post but the committee's chair, who has an answer of their own."""
     lead = team_answer(village_data, team)
     for post, holders in team.offices.items():
-        names = tuple(holder.winner.name for holder in holders)
-        if not post or not is_of_committee(holders[0].vote):
-            # Without its post or its body, a name is explained only by the whole result.
-            yield lead._replace(
-                name=f"holders/{post}",
-                asked=(dated_kind(holders[0].vote),),
-                search=lead.search._replace(holders=names),
-            )
-        elif holders[0] is not team.chair:
+        # Without its post or its body, a name is explained only by the whole result.
+        if post and is_of_committee(holders[0].vote) and holders[0] is not team.chair:
             first, *others = _won_by_vote(holders)
             question = _("Who was elected {post}?").format(post=post_name(post))
-            asked = (question, *(way.format(post=post) for way in _ASKED_OF_POST))
             yield lead._replace(
-                name=f"holders/{post}",
-                asked=asked,
-                sentence=first,
-                details=tuple(others),
-                search=lead.search._replace(holders=names),
+                name=f"holders/{post}", asked=(question,), sentence=first, details=tuple(others)
             )
 
 
@@ -394,6 +379,19 @@ def _round(vote: Election, poll: Round) -> str:
 def round_title(vote: Election, poll: Round) -> str:
     """Return the name of a round, or neutral words if the record may not have stated one."""
     return translate_term(poll.name) if vote.names_rounds else _("This vote")
+
+
+def _votes_of_losers(vote: Election) -> Iterator[str]:
+    """Yield the votes, round by round, of the candidates who won no seat."""
+    won = {winner.name for winner in vote.winners}
+    for candidate in vote.candidates_by_post:
+        if candidate.name not in won and candidate.votes is not None:
+            wording = ngettext(
+                "{candidate} received {votes} vote", "{candidate} received {votes} votes", candidate.votes
+            )
+            text = wording.format(candidate=candidate.name, votes=candidate.votes)
+            poll = translate_term(candidate.round_name) if vote.names_rounds else ""
+            yield qualified(text, list(filter(None, (post_name(candidate.post.name), poll))))
 
 
 def _tallies(team: Team) -> Iterator[str]:

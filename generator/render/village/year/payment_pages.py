@@ -178,12 +178,8 @@ class YearPayments:
         )
         return reduce(join_sentences, refunds_among(large), text)
 
-    def guest_payments(self) -> list[Payment]:
-        """Return the payments that contain a word for hospitality, the largest first."""
-        return [self.payments[row] for row in sorted(self._guests)]
-
     def guests_sentence(self) -> str:
-        """Return the sentence that introduces ``guest_payments``; "" if there are none.
+        """Return the sentence that introduces the payments for hospitality; "" if there are none.
 
         The matched words are not quoted: 烟 alone reads as tobacco, even if it is from 烟花 (fireworks).
         """

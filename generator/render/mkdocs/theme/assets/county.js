@@ -1,7 +1,7 @@
 // Finds villages by name and their pages by title. The county's search page loads it on first use, and lists the hits.
 self.cunwuCounty = function (form, count, words, say, fold, get, onHits, hashOf) {
   "use strict";
-  var READING = "reading", MUCH = 1000, MOST_VERDICTS = 40, input = form.querySelector("input"), where = form.querySelector("select");
+  var READING = "reading", MUCH = 1000, input = form.querySelector("input"), where = form.querySelector("select");
   var pages = [], villages = [], shards = [], rest = 0, failed = false, hits = [];
   // Of a county whose names stand in files by letter.
   var readings = null, common = "", townships = [], letters = {};
@@ -9,8 +9,6 @@ self.cunwuCounty = function (form, count, words, say, fold, get, onHits, hashOf)
   var latin = {};
   // The endings of names that only say what kind of place it is, such as 村 and "Village".
   var kinds = [];
-  // By township, what its page says about late and corrected records.
-  var verdicts = new Map();
 
   // A day as a reader writes it, and as tables do.
   function spellings(folded) {
@@ -39,7 +37,7 @@ self.cunwuCounty = function (form, count, words, say, fold, get, onHits, hashOf)
   function asked(isApart) {
     var text = input.value.trim(), whole = fold(text);
     var parts = isApart ? whole.match(/..?/g) : text.split(/\s+/).map(fold).filter(Boolean);
-    return { text: text, whole: spellings(whole), parts: parts.length > 1 ? parts.map(spellings) : [], latin: /^[a-zü]+$/.test(whole) ? whole.replace(/ü/g, "v") : "" };
+    return { text: text, whole: spellings(whole), parts: parts.length > 1 ? parts.map(spellings) : [], latin: /^[a-z]+$/.test(whole) ? whole : "" };
   }
 
   // The pieces of `folded` that answer the query, [] when none does.
@@ -90,26 +88,13 @@ self.cunwuCounty = function (form, count, words, say, fold, get, onHits, hashOf)
     return null;
   }
 
-  function verdictOn(folder) {
-    if (!verdicts.has(folder)) {
-      verdicts.set(folder, "");
-      get("answers.json", say(words.lateUrl, { folder: folder }).split("#")[0] + "search/").then(function (entries) {
-        verdicts.set(folder, entries.map(function (entry) { return entry.sentence; }).join(" "));
-        find();
-      // The link still leads to the township's page.
-      }, function () {});
-    }
-    return verdicts.get(folder);
-  }
-
   // Which village was late or made corrections is told by each township's page.
   function punctuality(query) {
     var units = unitsOf(query.text);
     var isAsked = where && words.lateWords.split(/[、,]/).some(function (word) { return without(fold(word), units); });
     var options = Array.from(isAsked ? where.options : []).filter(function (option) { return option.value && (!where.value || option.selected); });
     return options.map(function (option) {
-      var note = options.length <= MOST_VERDICTS ? verdictOn(option.value) : "";
-      return { url: say(words.lateUrl, { folder: option.value }), title: option.text + words.colon + words.late, note: note, marks: [] };
+      return { url: say(words.lateUrl, { folder: option.value }), title: option.text + words.colon + words.late };
     });
   }
 
@@ -134,8 +119,8 @@ self.cunwuCounty = function (form, count, words, say, fold, get, onHits, hashOf)
       var village = own.village, name = latin[village.name] || village.name, others = without(own.form, units);
       kinds.concat(fold(village.where), fold(latin[village.where] || "")).forEach(function (word) { others = without(word, others) || others; });
       var question = others.map(function (unit) { return unit.typed; }).join("").trim();
-      var hits = [{ url: village.url, title: name, note: latin[village.where] || village.where, marks: [] }];
-      if (question.length > 1) hits.push({ url: village.url + "search/" + hashOf(question), title: say(words.askThere, { other: name }), marks: [] });
+      var hits = [{ url: village.url, title: name, note: latin[village.where] || village.where }];
+      if (question.length > 1) hits.push({ url: village.url + "search/" + hashOf(question), title: say(words.askThere, { other: name }) });
       return hits;
     }));
   }
@@ -149,13 +134,13 @@ self.cunwuCounty = function (form, count, words, say, fold, get, onHits, hashOf)
     candidates.forEach(function (village) {
       var township = latin[village.where] || village.where, name = latin[village.name] || village.name;
       var at = query.latin ? spelledAt(village, query.latin) : -1, found = answers(query, village.folded);
-      if (found.length || at >= 0) names.push({ rank: found.length ? found[0][0] : at, url: village.url, title: name, note: township, marks: name === village.name ? found : [], village: village });
+      if (found.length || at >= 0) names.push({ rank: found.length ? found[0][0] : at, url: village.url, title: name, note: township });
     });
     names.sort(function (one, other) { return one.rank - other.rank; });
     pages.forEach(function (page) {
       if (where && where.value && page.where !== where.value) return;
       var found = answers(query, page.folded);
-      if (found.length || page.other && answers(query, page.other).length) titles.push({ url: page.url, title: page.title, marks: found });
+      if (found.length || page.other && answers(query, page.other).length) titles.push({ url: page.url, title: page.title });
     });
     var all = names.concat(isApart ? [] : punctuality(query), titles);
     if (!all.length && !isApart && /^[\u4e00-\u9fff]{4,}$/.test(query.whole[0])) return find(true);

@@ -64,6 +64,14 @@
     });
   }
 
+  // A row's group may be typed beside the name.
+  function withoutGroup(words, row) {
+    var groups = list.querySelector("[data-groups]");
+    var cell = groups && row.querySelector('[data-label="' + groups.dataset.groups + '"]');
+    var group = cell && plain(cell.textContent);
+    return group && words.join(" ").replace(group, " ").match(/\S+/g) || words;
+  }
+
   function isMasked(name) {
     return Boolean(name.masked);
   }
@@ -95,7 +103,7 @@
     var words = plain(input.value).match(/\S+/g);
     list.classList.toggle("searched", Boolean(words));
     rows.forEach(function (row, index) {
-      row.classList.toggle("off", Boolean(words) && !matches(names[index], words));
+      row.classList.toggle("off", Boolean(words) && !matches(names[index], withoutGroup(words, row)));
     });
     list.querySelectorAll("table.rows").forEach(function (table) { table.dispatchEvent(new Event("sifted")); });
   }
