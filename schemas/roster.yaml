@@ -75,6 +75,11 @@ disclosure:
         - {where: {组织: [居民委员会]}, say: "{组织}的{职务}是{姓名:list}。"}
         - {where: {组织: [村民小组]}, say: "{组织}的{职务}是{姓名:list}。"}
         - {where: {组织: [居民小组]}, say: "{组织}的{职务}是{姓名:list}。"}
+    other_post:
+      question: "名册里谁注明了「{兼任}」？"
+      part: 名单
+      each: 兼任
+      say: "名册里注明「{兼任}」的是{姓名:list}。"
   laws:
     counts: {rules: [{stated: 总人数, part: 名单, by: [姓名]}]}
     date_order: {rules: [{part: 名单, dates: [任职日, 届满日]}]}

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 
-from generator.check.books.officers import SUPERVISORS
+from generator.check.books.officers import ROSTER, SUPERVISORS
 from generator.core.language import (
     _,
     as_sentence,
@@ -108,8 +108,8 @@ def _displayed(village_data: VillageData) -> Iterator[tuple[Resource, date]]:
 
 
 def _may_index_lines(item: DisclosureItem) -> bool:
-    """Return whether an answer's lines name nobody but the supervisors, or those whom indexed rows name."""
-    if item.name == SUPERVISORS:
+    """Return whether an answer's lines name nobody but office holders, or those whom indexed rows name."""
+    if item.name in (ROSTER, SUPERVISORS):
         return True
     names_anybody = lists_persons(item.schema) or any(map(names_officials, item.schema.fields))
     return not (item.is_private or item.is_document or names_anybody)

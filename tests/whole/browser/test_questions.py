@@ -228,6 +228,7 @@ def test_every_figure_that_is_shown_has_its_true_scope(page: Page, address: str,
         ("qingshi", "哪个月花钱最多", "2026年9月 36,256.80 元"),
         ("qingshi", "乙氏石岩得了多少票", "乙氏石岩得"),
         ("qingshi", "己氏秧田得了多少票", "己氏秧田得"),
+        ("qingshi", "妇女主任是谁", "「兼任妇联主席」的是戊氏冬梅"),
         ("qingshi", "fenhong meifen duoshao qian", "每份分 50 元"),
         ("qingshi", "村裡欠了多少錢", "137,800 元"),
         ("en/willow", "Who holds each post?", "Zheng Bing and Feng Ding"),
@@ -240,12 +241,6 @@ def test_a_plain_question_gets_its_answer_first(
     results = results_of(opened(page, f"{address}{village}/"), [question])
 
     assert answer in results[question][0].whole
-
-
-def test_a_post_that_the_roster_only_mentions_is_found(page: Page, address: str):
-    results = results_of(opened(page, f"{address}qingshi/"), ["妇女主任是谁"])
-
-    assert any("兼任妇联主席" in result.text for result in results["妇女主任是谁"])
 
 
 def test_the_results_of_an_english_village_have_no_chinese(page: Page, address: str):
