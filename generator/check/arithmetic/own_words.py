@@ -22,7 +22,6 @@ from generator.core.config.catalogue.chart import (
     TRANSFER,
     is_chart_category,
     is_earmarked_receipt,
-    meaning_of,
     read_title,
 )
 from generator.core.values.finding import Finding, Place, Severity
@@ -79,7 +78,7 @@ def _with_standard_labels(
 ) -> Table:
     """Return a financial statement with the categories that decide whether a row counts at all.
 
-    A row's label is more specific than a category, so it is replaced only if words.csv or the chart has it.
+    A row's label is more specific than a category, so it is replaced only if its money may be set apart.
     """
     name, field = category_column(item)
     if field is None:
@@ -87,12 +86,10 @@ def _with_standard_labels(
     labels = list(table.column(name))
     apart = set_apart(ledger)
     for row, word, side in _own_categories(table, item):
-        # The first three cells of a line of words.csv are its item, its column and the custom word.
-        if meaning_of(word, side) or any(line[:3] == (ledger.name, field.name, word) for line in lines):
-            standard = standard_word(ledger, field, word, side, lines)
-            meanings = {standard, proposal_for(ledger, word, side)}
-            is_earmarked = any(is_earmarked_receipt(spelling, side) for spelling in (word, standard))
-            labels[row] = standard if is_earmarked or apart & meanings else word
+        standard = standard_word(ledger, field, word, side, lines)
+        meanings = {standard, proposal_for(ledger, word, side)}
+        is_earmarked = any(is_earmarked_receipt(spelling, side) for spelling in (word, standard))
+        labels[row] = standard if is_earmarked or apart & meanings else word
     return replace(table, values={**table.values, name: labels})
 
 

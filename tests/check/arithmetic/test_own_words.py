@@ -8,8 +8,10 @@ from datetime import date
 import pytest
 
 from generator.check.arithmetic.own_words import with_standard_words, word_doubts
+from generator.check.arithmetic.table_totals import totals_of
 from generator.check.check_village import check_tables
 from generator.core.values.resource import Package, WordLine
+from generator.subjects.finance.ledger_file import ledger_file
 from tests.support.checks.ledgers import file_of
 from tests.support.counties import sample_config
 
@@ -61,6 +63,26 @@ def test_a_statement_s_loan_is_asked_about_until_the_ledger_s_word_is_answered(s
     (statement,) = with_standard_words(Package(read.village, (read,), (), (), words=lines)).resources
 
     assert [finding.severity for finding in word_doubts(statement)] == asked
+
+
+@pytest.mark.parametrize(
+    ("label", "counted", "passing"),
+    [
+        ("Borrowed", [], ["借入款"]),
+        ("Collected and passed on", [], ["代收代付"]),
+        ("代收款", [], ["代收代付"]),
+        ("Rental income", ["Rental income"], []),
+    ],
+)
+def test_a_statement_knows_the_ledger_s_names_for_money_that_is_not_income(label, counted, passing):
+    read = file_of("finance_summary", "2026Q1", [f"1,村集体,收入,{label},20,"])
+
+    (statement,) = with_standard_words(Package(read.village, (read,), (), ())).resources
+
+    categories = totals_of(ledger_file(statement)).categories
+    assert [key[-1] for key in categories.counted] == counted
+    assert [key[-1] for key in categories.passing] == passing
+    assert list(word_doubts(statement)) == []
 
 
 @pytest.mark.parametrize(("stated", "codes"), [(40, []), (2, ["cross-total"])])
