@@ -207,7 +207,7 @@ def test_a_picture_in_a_cell_is_left_out_and_reported(book):
     reading = read(book(rows))
 
     assert (values(reading, "备注"), bool(reading.tables)) == ([""], True)
-    assert "E3:sheet-cell-picture" in reading.findings
+    assert ":sheet-pictures" in reading.findings
 
 
 @pytest.mark.parametrize(("name", "is_quoted"), [("石乔村", True), ("田某乙", False)])

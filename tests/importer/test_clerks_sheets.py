@@ -73,7 +73,6 @@ def test_the_cash_book_and_the_bank_book_of_a_month_are_one_period():
 
         assert errors(report) == []
         assert len(report.placed) == 1
-        assert "sheet-joined" in reported_codes(report)
         assert lines(report) == BOOKS
 
 
@@ -163,7 +162,7 @@ def test_a_category_left_open_in_some_rows_follows_from_their_summaries():
     report = put(("账.xlsx", xlsx([TITLE, *rows])))
 
     assert lines(report) == LEDGER
-    assert "sheet-categories-blank" in reported_codes(report)
+    assert "sheet-categories" in reported_codes(report)
 
 
 def test_a_balance_that_the_sheet_lacks_is_computed_from_the_month_before():
@@ -174,7 +173,6 @@ def test_a_balance_that_the_sheet_lacks_is_computed_from_the_month_before():
 
     assert errors(report) == []
     assert [line.rsplit(",", 2)[1] for line in lines(report)] == ["624903.18", "622443.18"]
-    assert "sheet-balance-reckoned" in reported_codes(report)
 
 
 def test_a_group_that_is_written_once_holds_for_the_rows_below():

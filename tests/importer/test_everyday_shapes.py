@@ -83,7 +83,6 @@ def test_a_longer_heading_is_matched_to_the_column_that_it_names():
 
     first_row = report.placed[0].rows()[0]
     assert (first_row["名称"], first_row["发包"], first_row["闲置"]) == ("五组水塘", "10", "0")
-    assert "sheet-heading-likely" in {finding.finding.code for _file, finding in report.read_back()}
 
 
 def test_cash_and_bank_side_by_side_are_two_accounts_of_one_table():

@@ -59,7 +59,7 @@ def test_the_names_are_kept_apart_and_the_public_record_is_the_same_to_the_byte(
     public = (root / _PUBLIC).read_bytes()
     (root / _PUBLIC).unlink()
 
-    assert put(root, _RENT, _DITCH) == {"sheet-parties-kept"}
+    assert put(root, _RENT, _DITCH) == set()
 
     assert (root / _PUBLIC).read_bytes() == public
     assert stored(root) == [
@@ -75,7 +75,7 @@ def test_names_follow_their_rows_through_a_correction_that_does_not_repeat_them(
 
     codes = put(root, inserted, corrected, _PAPER, named="", replaces=True)
 
-    assert codes == {"sheet-parties-kept", "sheet-parties-lost"}
+    assert codes == {"sheet-parties-lost"}
     assert stored(root) == [
         "005,2026-10-03,交电费,60.00,,,",
         "003,2026-10-09,修水渠,1250.00,甲施工队,乙山,丙平川",
@@ -91,7 +91,7 @@ def test_no_name_is_guessed_for_what_remains_of_two_equal_rows(root: Path) -> No
 
 def test_names_are_added_to_a_month_on_record_but_replaced_only_on_request(root: Path) -> None:
     put(root, _PAPER, named="")
-    assert put(root, _PAPER) == {"sheet-parties-kept"}
+    assert put(root, _PAPER) == set()
     other = (_PAPER[0], f"别的店 {mobile(Random(1))},,丁禾,丙平川")
 
     assert put(root, other) == {"sheet-parties-differ", "sheet-parties-number"}
@@ -140,5 +140,5 @@ def test_a_column_for_both_sides_keeps_payers_and_payees(root: Path) -> None:
 def test_a_payee_of_income_that_is_not_stored_is_reported(root: Path) -> None:
     codes = put(root, (_RENT[0], "Rural Bank,,,"), (_DITCH[0], "Acme,,,"), named="Payee,经办人,报销人,审批人")
 
-    assert codes == {"sheet-parties-kept", "sheet-parties-own"}
+    assert codes == {"sheet-parties-own"}
     assert [line.split(",")[4] for line in stored(root)] == ["", "Acme"]

@@ -58,7 +58,7 @@ def test_an_area_is_converted_from_the_unit_that_the_sheet_states():
     report = imported(RESOURCES, "名称,类型,面积,单位;晒场,建设用地,1000,㎡")
 
     assert (stops(report), column(report, "面积")) == ([], ["1.5"])
-    assert "sheet-area-converted" in [finding.finding.code for _file, finding in report.all_findings()]
+    assert "sheet-unit-applied" in [finding.finding.code for _file, finding in report.read_back()]
 
 
 def test_an_area_that_does_not_convert_exactly_stops():

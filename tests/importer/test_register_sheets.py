@@ -65,7 +65,7 @@ def test_a_contract_without_a_number_keeps_the_one_that_it_had():
     report = put(("合同.xlsx", xlsx([["青石村2027年合同台账"], heading, *rows])))
 
     assert [row["合同号"] for row in report.placed[0].rows()] == ["2024-03", "2027-01", "2026-01"]
-    assert {"sheet-numbers-open"} <= reported_codes(report)
+    assert {"sheet-renumbered"} <= reported_codes(report)
 
 
 def test_a_missing_part_of_a_sum_is_computed_and_reported():

@@ -39,7 +39,9 @@ def prove_table(draft: ParsedTable, closings: Closings) -> tuple[ParsedTable, Ta
     if not draft.records:
         return draft, TableVerdict()
     reporter = FindingFactory(draft.records[0].file, draft.sheet, bool)
-    findings = [reporter.finding("sheet-unit-applied", unit=draft.unit)] if draft.unit else []
+    findings = []
+    if draft.unit:
+        findings.append(reporter.finding("sheet-unit-applied", unit=draft.unit, expected=_("yuan")))
     if draft.ends_early is not None and not draft.parts:
         findings.append(reporter.finding("sheet-half", draft.ends_early))
     draft = replace(draft, findings=(*draft.findings, *findings))

@@ -42,7 +42,6 @@ from generator.privacy.redact.receipt_format import (
     FILE_LIMIT,
     Bar,
     ReceiptRejectedError,
-    wrong_suffix,
 )
 from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.privacy_gate import finding_of
@@ -169,7 +168,6 @@ class FileGuard:
         leaks = list(self.allowlist.keep(text_leaks, self._as_of))
         digest = hashlib.sha256(content).hexdigest()
         findings = [
-            *_suffix_findings(upload, name),
             *(_in_receipt(leak, kind) for leak in leaks),
             *_erasure_findings({digest, hashlib.sha256(upload.content).hexdigest()}, name, self._config),
         ]
@@ -411,13 +409,6 @@ def _in_receipt(leak: Leak, kind: str) -> Finding:
             ),
         )
     return finding
-
-
-def _suffix_findings(upload: UploadedFile, name: str) -> Iterator[Finding]:
-    mismatch = None if upload.is_converted else wrong_suffix(upload.name, upload.content)
-    if mismatch is not None:
-        suffix, really = mismatch
-        yield Finding.of("attach-suffix", Place(name), suffix=suffix, really=really)
 
 
 def _extract_text(content: bytes) -> Iterator[Extracted]:

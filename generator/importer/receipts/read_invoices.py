@@ -23,7 +23,7 @@ class UploadedFile:
     bars: tuple[Bar, ...] = ()  # the rectangles that are blacked out before the file is stored
     invoices: tuple[Invoice, ...] | None = None  # those in the original; None until it has been read
     has_code: bool = False  # it shows a QR code
-    is_converted: bool = False  # it is no longer in the format that its name suggests
+    is_converted: bool = False  # it was made from the uploaded file, and needs no excerpt
     excerpt_of: str = ""  # for an excerpt, the format of the original that it replaces
     is_asked: bool = False  # the original names a private person, so the clerk must confirm the excerpt
 

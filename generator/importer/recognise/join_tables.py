@@ -159,12 +159,9 @@ def _join_drafts(first_file: str, first: ParsedTable, file: str, draft: ParsedTa
         records = list(renumbered(records, serial))
     parts = first.parts or ((first_file, first.sheet),)
     findings = [*first.findings, *(finding._replace(file=finding.file or file) for finding in draft.findings)]
-    # The accounts of one table share its header, and the clerk need not be told that they belong together.
+    # The accounts of one table share its header, and count as one part.
     headers = {(added.file, added.sheet, added.heading) for added in first.added}
     is_one_table = any((added.file, added.sheet, added.heading) in headers for added in draft.added)
-    if not is_one_table and not any(finding.finding.code == "sheet-joined" for finding in findings):
-        message_args = {"period": first.period.title}
-        findings.append(CellFinding(Finding.of("sheet-joined", Place(file), **message_args), first.sheet))
     if not is_one_table:
         parts = (*parts, (file, draft.sheet))
     return replace(
@@ -217,22 +214,17 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
         states_balance or draft.claims or last or latest(draft.village, item, draft.period)
     ):
         return draft
-    is_after_gap = False
     for series, records in accounts.items():
         opening = _opening_of(draft, records[0], last.get(series), is_only_account=len(accounts) == 1)
         if fill_balances(records, schema, opening):
             continue
         if item.is_ledger and not last and series in latest(draft.village, item, draft.period):
             # The checks warn about the missing period, as they do for a committed file.
-            is_after_gap = True
             continue
         finding = Finding.of("sheet-opening-unknown", Place(file, None, balance.name), column=balance.name)
         heading = str(draft.added[0].heading + 1) if draft.added else ""
         return replace(draft, findings=(*draft.findings, CellFinding(finding, draft.sheet, heading)))
-    if is_after_gap:
-        return draft
-    finding = Finding.of("sheet-balance-reckoned", Place(file, None, balance.name), column=balance.name)
-    return replace(draft, findings=(*draft.findings, CellFinding(finding, draft.sheet)))
+    return draft
 
 
 def _opening_of(

@@ -13,7 +13,6 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator.check.calendar.dates import Ageing
-from generator.core.language import join_list, translate_term
 from generator.core.values.book_kinds import OwnerKind, owner_kind
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.item import DisclosureItem, Field, TableSchema
@@ -25,7 +24,7 @@ from generator.importer.recognise.number_records import (
 )
 from generator.importer.recognise.row_batches import RowBatches
 from generator.importer.recognise.table_identity import CountyIndex, GivenIdentity
-from generator.read.formats.cells.header_names import digits_asked, is_serial
+from generator.read.formats.cells.header_names import is_serial
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.row_words import Role
 from generator.read.grids.answers import TableTime
@@ -187,9 +186,6 @@ def drafts_of(
             villages[village.slug] = village
             periods[period.text] = period
             groups.setdefault((village.slug, period.text), []).append(record)
-    if len(periods) > 1 or (origin.time.period is None and periods):
-        titles = join_list(periods[text].title for text in sorted(periods))
-        findings.append(reporter.finding("sheet-by-dates", periods=titles))
     says_nothing = reading.says_nothing and not reading.records
     if not groups:
         if not says_nothing and not any(finding.finding.is_error for finding in findings):
@@ -199,8 +195,8 @@ def drafts_of(
             villages[origin.village.slug] = origin.village
             periods[origin.time.period.text] = origin.time.period
     numbered = _column_to_number(plan, reading.records, origin.item.schema)
-    if numbered is not None:
-        findings.append(_numbering_finding(numbered, plan, reporter))
+    if numbered is not None and plan.numbered is None:
+        findings.append(reporter.finding("sheet-renumbered", column=numbered.name))
     shared = tuple(findings)
     if origin.item.is_ledger:
         # The opening goes to the first draft and the closing to the last, but the rows may be in any order.
@@ -241,14 +237,6 @@ def drafts_of(
         )
     if not groups:
         raise NoDraftError(shared, tuple(reading.skipped))
-
-
-def _numbering_finding(column: Field, plan: ColumnPlan, reporter: FindingFactory) -> CellFinding:
-    """Return the finding that the importer fills in or replaces the row numbers in ``column``."""
-    if plan.numbered is not None:
-        return reporter.finding("sheet-numbered", column=translate_term(column.name))
-    code = "sheet-renumbered" if digits_asked(column) else "sheet-numbers-open"
-    return reporter.finding(code, column=column.name)
 
 
 def _claims(

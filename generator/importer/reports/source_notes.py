@@ -12,10 +12,8 @@ from string import ascii_uppercase, digits
 from generator.core.language import N_, _, join_texts, ngettext
 from generator.read.grids.cell_findings import CellFinding, SkippedCells
 
-# These steps change no amount, date or category, or the lines of the table already show their result.
-_BOOKKEEPING = frozenset({"sheet-balance-reckoned", "sheet-by-dates", "sheet-numbered", "sheet-parties-kept"})
 # The sums of the guessed categories say the same as these notes, in one line.
-_GUESSES = frozenset({"sheet-categories", "sheet-categories-blank", "sheet-category-guessed"})
+_GUESSES = frozenset({"sheet-categories", "sheet-category-guessed"})
 # A file, and one of its sheets.
 _Sheet = tuple[str, str]
 
@@ -26,10 +24,8 @@ def is_worth_reporting(skipped: SkippedCells) -> bool:
 
 
 def is_worth_verifying(note: CellFinding, *, has_guessed_sums: bool) -> bool:
-    """Return whether an automatic step could have changed what a record says, and nothing else says so."""
-    if note.finding.code in _GUESSES:
-        return not has_guessed_sums
-    return note.finding.code not in _BOOKKEEPING
+    """Return whether no other line of a brief report shows the result of an automatic step."""
+    return not (has_guessed_sums and note.finding.code in _GUESSES)
 
 
 def without_reported_columns(

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable
 from dataclasses import replace
 from pathlib import PurePath
 
 from generator.core.config.strict_yaml.yaml_result import YamlProblem
-from generator.core.language import N_, _, pgettext, translate_message
+from generator.core.language import N_, _, translate_message
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.finding import Finding, FindingError, Place
 from generator.core.values.size_limits import LIMITS
@@ -22,7 +22,6 @@ from generator.read.formats.cells.grid import (
     Kind,
     Workbook,
     WorkbookTooLargeError,
-    cell_name,
     number_cell,
 )
 from generator.read.formats.cells.text_file import TextProblem, new_text, read_text_grid
@@ -40,19 +39,11 @@ _SNIFFED_BYTES = 4096
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _ZIP = b"PK\x03\x04"
 _FLAT_DOCUMENT = b'office:mimetype="application/vnd.oasis.opendocument.spreadsheet"'
-_FORMS = {
-    "ods": (".ods", ".ots", ".fods"),
-    "xlsx": (".xlsx", ".xlsm", ".et", ".xltx"),
-    "docx": (".docx", ".docm", ".wps"),
-    "xls": (".xls", ".et", ".xlt"),
-    FORM: (".jpg", ".jpeg", ".png", ".webp", ".gif", ".pdf"),
-}
-_TEXT_SUFFIXES = (".csv", ".txt", ".tsv", ".yaml", ".yml")
 # The finding for each reason why a file cannot be unpacked.
 _UNPACK_FINDINGS: dict[str, tuple[str, dict[str, object]]] = {
     DAMAGED: ("sheet-damaged", {}),
     ENCRYPTED: ("sheet-password", {}),
-    TOO_LARGE: ("sheet-bomb", {"limit": XML_LIMIT >> 20}),
+    TOO_LARGE: ("sheet-bomb", {"limit": XML_LIMIT >> 20, "sheets": SHEET_LIMIT}),
 }
 _ENCODINGS = ("utf-8", "gb18030")
 # The first bytes of files that are not workbooks.
@@ -126,9 +117,13 @@ def open_workbook(content: bytes, file: str) -> tuple[Workbook, list[CellFinding
     except TextProblem as problem:
         finding = Finding.of(problem.code, Place(file, problem.line), **problem.facts)
         return workbook, [CellFinding(finding, cell=str(problem.line or ""))]
-    workbook, notes = without_cell_pictures(workbook)
+    pictures = [_picture_cells(grid) for grid in workbook.grids]
+    grids = (grid.with_cells(cells) for grid, cells in zip(workbook.grids, pictures, strict=True))
+    workbook = workbook._replace(grids=tuple(grids))
+    notes = []
+    if workbook.has_pictures or any(pictures):
+        notes.append(CellFinding(Finding.of("sheet-pictures", place)))
     repaired = unscrambled(workbook.grids)
-    notes += [CellFinding(finding) for finding in _file_warnings(workbook, place)]
     if repaired is None:
         return workbook, notes
     return workbook._replace(grids=repaired), [*notes, CellFinding(Finding.of("sheet-unscrambled", place))]
@@ -144,7 +139,7 @@ def _open_xls(content: bytes, file: str) -> Workbook:
             raise FindingError(code, what=kind)
     names = ("Workbook", "Book", "WORKBOOK", "BOOK")
     if not any(name.encode("utf-16-le") in content for name in names):
-        raise FindingError("sheet-et" if _suffix(file) == ".et" else "sheet-damaged")
+        raise FindingError("sheet-damaged")
     from generator.read.formats.sheets.xls_file import read_old_grids
 
     grids = without_stale_results(read_old_grids(content))
@@ -172,7 +167,7 @@ def _open_zip(content: bytes, file: str) -> Workbook:
         raise FindingError("sheet-other", what=translate_message(kind_of_zip(names)))
     structure = read_structure(parts)
     if len(structure.sheets) > SHEET_LIMIT:
-        raise FindingError("sheets-too-many", count=len(structure.sheets), limit=SHEET_LIMIT)
+        raise UnpackError(TOO_LARGE)
     from generator.read.formats.sheets.xlsx_file import read_grids
 
     has_macros = any(name.endswith("vbaProject.bin") for name in names)
@@ -205,11 +200,11 @@ def _is_too_wide(grid: Grid) -> bool:
 
 def _require_sheets(workbook: Workbook) -> Workbook:
     if len(workbook.grids) > SHEET_LIMIT:
-        raise FindingError("sheets-too-many", count=len(workbook.grids), limit=SHEET_LIMIT)
+        raise UnpackError(TOO_LARGE)
     if any(map(_is_too_wide, workbook.grids)):
         raise FindingError("columns-too-many", limit=LIMITS.columns)
     if not any(map(holds_anything, workbook.grids)):
-        raise FindingError("sheet-image" if workbook.has_pictures else "sheet-empty")
+        raise FindingError("sheet-empty")
     return workbook
 
 
@@ -239,21 +234,6 @@ def _yaml_problem(file: str, text: str) -> YamlProblem | None:
         return size_problem(text)
     table = read_yaml_table(text)
     return None if isinstance(table, YamlTable) else table[0]
-
-
-def _file_warnings(workbook: Workbook, place: Place) -> Iterator[Finding]:
-    if workbook.has_macros:
-        yield Finding.of("sheet-macro", place)
-    if workbook.has_pictures:
-        yield Finding.of("sheet-pictures", place)
-    suffix = _suffix(workbook.file)
-    if suffix not in _FORMS.get(workbook.form, _TEXT_SUFFIXES):
-        really = workbook.form if workbook.form in _FORMS else pgettext("kind of file", "text")
-        yield Finding.of("sheet-suffix", place, suffix=suffix or _("(none)"), really=really)
-
-
-def _suffix(file: str) -> str:
-    return PurePath(file).suffix.lower()
 
 
 def unscrambled(grids: tuple[Grid, ...]) -> tuple[Grid, ...] | None:
@@ -324,29 +304,15 @@ def is_open_mark(file: str) -> bool:
     return file.startswith(("~$", ".~lock."))
 
 
-def without_cell_pictures(workbook: Workbook) -> tuple[Workbook, list[CellFinding]]:
-    """Return ``workbook`` without the pictures in its cells, and one finding for each sheet that had any."""
-    grids = []
-    findings = []
-    for grid in workbook.grids:
-        positions = _picture_cells(grid)
-        grids.append(grid.with_cells(dict.fromkeys(positions, BLANK)))
-        if positions:
-            finding = Finding.of(
-                "sheet-cell-picture", Place(workbook.file, positions[0][0] + 1), count=len(positions)
-            )
-            findings.append(CellFinding(finding, grid.name, cell_name(*positions[0])))
-    return workbook._replace(grids=tuple(grids)), findings
-
-
-def _picture_cells(grid: Grid) -> list[tuple[int, int]]:
-    positions = []
+def _picture_cells(grid: Grid) -> dict[tuple[int, int], Cell]:
+    """Return a blank cell for the position of each picture in a cell."""
+    blanks = {}
     for row, cells in enumerate(grid.rows):
         for column, cell in enumerate(cells):
             may_be_picture = cell.kind in (Kind.ERROR, Kind.UNCOUNTED) or "(" in cell.text
             if may_be_picture and _PICTURE.match(grid.formulas.get((row, column)) or cell.text):
-                positions.append((row, column))
-    return positions
+                blanks[row, column] = BLANK
+    return blanks
 
 
 def with_doubtful_months(grid: Grid) -> Grid:

@@ -11,7 +11,6 @@ from pathlib import Path
 from generator.check.books.named_party import persons_named
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import join_list
-from generator.core.values.finding import Finding, Place
 from generator.core.values.receipt import ROLE
 from generator.core.values.resource import Package
 from generator.core.values.village import Village
@@ -210,7 +209,7 @@ def _count_overwritten(stored: _StoredParties, named: Mapping[int, Parties]) -> 
 
 
 def _report_changes(table: ImportedTable, stored: _StoredParties, named: Mapping[int, Parties]) -> None:
-    """Report in how many rows the names are replaced, lost and saved."""
+    """Report in how many rows the names are replaced or lost."""
     draft = table.draft
     if count := _count_overwritten(stored, named):
         table.report("sheet-parties-replaced", count=count)
@@ -220,9 +219,6 @@ def _report_changes(table: ImportedTable, stored: _StoredParties, named: Mapping
     vanished = [gone for gone in stored.lost if gone != _within(gone, columns) or gone not in remaining]
     if count := len(vanished):
         table.report("sheet-parties-lost", count=count)
-    if named:
-        finding = Finding.of("sheet-parties-kept", Place(table.file), count=len(named))
-        table.findings.append(CellFinding(finding, draft.sheet, is_routine=True))
 
 
 def _repeating(draft: ParsedTable, named: Mapping[int, Parties]) -> list[int]:

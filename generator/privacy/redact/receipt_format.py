@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from generator.core.values.finding import FindingError
 
 # A black redaction bar: its corners, as fractions of the upright picture's width and height.
@@ -13,13 +11,6 @@ _PNG = "PNG"
 _GIF = "GIF"
 _WEBP = "WebP"
 PDF = "PDF"
-_SUFFIXES: Mapping[str, tuple[str, ...]] = {
-    _JPEG: ("jpg", "jpeg", "jpe", "jfif"),
-    _PNG: ("png",),
-    _GIF: ("gif",),
-    _WEBP: ("webp",),
-    PDF: ("pdf",),
-}
 # The codes in the header of a HEIC photo, as iPhones take them.
 _HEIF_BRANDS = (b"heic", b"heix", b"heim", b"heis", b"hevc", b"hevx", b"mif1", b"msf1")
 _HEAD = 4_096
@@ -50,10 +41,3 @@ def form_of(content: bytes) -> str:
     if b"<svg" in head.lower().replace(b"\0", b""):
         raise ReceiptRejectedError("attach-svg")
     raise ReceiptRejectedError("attach-type")
-
-
-def wrong_suffix(name: str, content: bytes) -> tuple[str, str] | None:
-    """Return a file's suffix and its real format when they disagree, else None."""
-    form = form_of(content)
-    suffix = name.rpartition(".")[2].lower() if "." in name else ""
-    return None if suffix in _SUFFIXES[form] or not suffix else (f".{suffix[:8]}", form)

@@ -32,10 +32,9 @@ TO_CORRECT = {"": "要改的地方", ENGLISH: "To fix"}
 _BY_RULE = frozenset(
     f"sheet-{code}"
     for code in (
-        *("amount-reckoned", "balance-reckoned", "bank-sides", "by-dates", "categories", "categories-blank"),
-        *("category-unsure", "column-filled", "group-continued", "heading-likely", "joined", "newest-first"),
-        *("numbered", "numbers-open", "opening", "red-negative", "renumbered", "unit-applied"),
-        *("category-guessed", "income-unconfirmed", "minus-dropped", "subject-sides", "transfer-paired"),
+        *("amount-reckoned", "bank-sides", "categories", "category-guessed", "category-unsure"),
+        *("column-filled", "group-continued", "income-unconfirmed", "minus-dropped", "newest-first"),
+        *("red-negative", "renumbered", "transfer-paired", "unit-applied"),
     )
 )
 

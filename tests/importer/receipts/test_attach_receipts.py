@@ -233,13 +233,12 @@ def test_an_empty_file_is_refused(tmp_path: Path):
     assert codes(outcome) == ["attach-empty"]
 
 
-def test_a_wrong_ending_is_reported_and_the_content_decides(tmp_path: Path):
+def test_the_content_decides_the_format_whatever_the_ending(tmp_path: Path):
     root = county_with_store(tmp_path)
 
     outcome = attached(root, spot_in(root, ROW), offer(saved(picture(), "PNG"), "a.jpg"))
 
-    assert (codes(outcome), len(outcome.added)) == (["attach-suffix"], 1)
-    assert "PNG" in outcome.findings[0].message
+    assert (codes(outcome), len(outcome.added)) == ([], 1)
 
 
 def test_a_table_that_cannot_be_read_is_not_touched(tmp_path: Path):

@@ -34,12 +34,12 @@ def test_two_encodings_are_reported_at_the_line_where_the_second_begins():
     assert "CSV UTF-8" in finding.finding.hint
 
 
-def test_macros_are_reported_and_not_looked_at():
+def test_macros_are_not_looked_at():
     content = repacked(xlsx(PLAIN), lambda _name, part: part, {"xl/vbaProject.bin": b"Sub Auto_Open()"})
 
     reading = read(content, "表.xlsm")
 
-    assert reading.findings == [":sheet-macro"]
+    assert reading.findings == []
     assert list(reading.tables) == ["qingshi/finance/2026-03"]
 
 

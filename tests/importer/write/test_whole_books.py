@@ -156,7 +156,7 @@ def test_accounts_of_income_and_costs_tell_what_debit_and_credit_mean(august: Pa
     report = put(august, book("收支明细账", rows), writes=False)
 
     assert closings(report) == {"银行": 5700}
-    assert "sheet-subject-sides" in read_back(report)
+    assert "sheet-bank-sides" in read_back(report)
 
 
 def test_the_halves_of_a_transfer_are_paired_by_day_and_amount(august: Path):

@@ -102,7 +102,7 @@ GOOD_LAYOUTS = (
             ]
         ),
         {FINANCE: (LEDGER[0].replace("上月结转,村集体", "上月结余,村集体"), *LEDGER[1:])},
-        ("3:sheet-opening", ":sheet-renumbered"),
+        (":sheet-renumbered",),
     ),
     good("title and heading", lambda: xlsx(PLAIN, merges=["A1:K1"])),
     good(
@@ -202,7 +202,6 @@ GOOD_LAYOUTS = (
     good(
         "no running numbers",
         lambda: xlsx([TITLE, HEADING[1:], *(row[1:] for row in ENTRIES)]),
-        ":sheet-numbered",
     ),
     good("a note below", lambda: xlsx([*PLAIN, ["注：以上数字已经理财小组核对"]]), "6:sheet-note"),
     good("page marks", lambda: xlsx([*PLAIN, ["第 1 页 共 1 页"]]), skipped=("6:页码",)),
@@ -248,10 +247,8 @@ GOOD_FILES = (
     good("GB18030", lambda: text(PLAIN, encoding="gb18030"), file="表.csv"),
     good("UTF-16 without a mark", lambda: text(PLAIN, encoding="utf-16-le", mark="\t"), file="表.txt"),
     good("a WPS sheet that is an old workbook", lambda: xls(PLAIN), file="表.et"),
-    good("a new workbook with an old name", lambda: xlsx(PLAIN), ":sheet-suffix", file="表.xls"),
-    good(
-        "a text with a workbook's name", lambda: text(PLAIN, encoding="gbk"), ":sheet-suffix", file="表.xls"
-    ),
+    good("a new workbook with an old name", lambda: xlsx(PLAIN), file="表.xls"),
+    good("a text with a workbook's name", lambda: text(PLAIN, encoding="gbk"), file="表.xls"),
 )
 
 
@@ -428,7 +425,6 @@ SEVERAL = (
         "a quarter by its dates",
         lambda: xlsx([["青石村2026年3-4月财务收支"], HEADING, *_month(3, 1), *_month(4, 4)]),
         {"qingshi/finance/2026-03": _lines(3), "qingshi/finance/2026-04": _lines(4, 4)},
-        (":sheet-by-dates",),
     ),
     Case("a list of persons", lambda: xlsx([LIST_TITLE, LIST_HEADING, *HOUSEHOLDS]), SUBSIDY),
     Case(
@@ -506,7 +502,6 @@ BAD_PLACES = (
         "a row without a date where dates tell the month",
         lambda: xlsx([["青石村2026年第一季度财务收支"], HEADING, OPENING, changed([INCOME], 0, 1, None)[0]]),
         "B4:sheet-period-row",
-        ":sheet-by-dates",
     ),
     bad(
         "a date that is not in the quarter of the title",
@@ -630,7 +625,6 @@ BAD_COLUMNS = (
         "I:sheet-categories",
         "G3:sheet-column-missing",
         "H3:sheet-column-missing",
-        ":sheet-numbered",
     ),
     bad(
         "a text with a cell too many",
@@ -680,7 +674,6 @@ BAD_CELLS = (
         "a day for all rows that is none",
         lambda: xlsx([row if row is TITLE else [row[0], *row[2:]] for row in PLAIN]),
         ":sheet-date",
-        "3:sheet-opening",
         confirmed=ColumnMapping(constants={"日期": "三月"}),
     ),
     bad(

@@ -40,12 +40,6 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         NOTICE,
         example="低保名单.csv 第 1 行「金额」 | heading=月保障金额 | column=金额",
     ),
-    "sheet-area-converted": Wording(
-        N_("The figures in {unit} under “{heading}” were converted to {expected}"),
-        N_("Check that this is correct"),
-        NOTICE,
-        example="表.xlsx 第 2 行「面积」 | heading=面积(公顷) | unit=公顷 | expected=亩",
-    ),
     "sheet-state": Wording(
         N_("This row's “{heading}” is “{state}”, yet once published it would count as paid"),
         N_(
@@ -248,29 +242,11 @@ HEADINGS: dict[str, Wording] = {
         NOTICE,
         example="表.xlsx | kind=证件号码",
     ),
-    "sheet-opening": Wording(
-        N_(
-            "The opening balance row has no {columns}, so it was filled in as a balance brought forward on the first day of the period"
-        ),
-        N_("Check the result; next time, you can include this information in the table"),
-        NOTICE,
-        example="表.xlsx 第 3 行 | columns=类别、日期",
-    ),
     "sheet-renumbered": Wording(
-        N_("Some rows have no “{column}”, so all rows were renumbered in order"),
+        N_(
+            "Some rows have no “{column}”, so they were numbered; the other rows' numbers may have changed too"
+        ),
         N_("Check the result; next time, you can fill in this column for every row"),
-        NOTICE,
-        example="表.xlsx | column=序号",
-    ),
-    "sheet-numbers-open": Wording(
-        N_("Some rows had no “{column}”, so they were given the next numbers in the sequence"),
-        N_("Check the result; next time, you can fill in this column for every row"),
-        NOTICE,
-        example="表.xlsx | column=合同号",
-    ),
-    "sheet-numbered": Wording(
-        N_("The table has no “{column}”, so the rows were numbered in order"),
-        N_("Check the result; next time, you can include this information in the table"),
         NOTICE,
         example="表.xlsx | column=序号",
     ),
@@ -281,16 +257,10 @@ HEADINGS: dict[str, Wording] = {
         example="表.xlsx | column=主体 | source=上期的余额 | value=村集体",
     ),
     "sheet-categories": Wording(
-        N_("The table has no “{column}”; it was filled in from the description for {count} of the rows"),
+        N_("“{column}” was filled in from the description for {count} of the rows"),
         N_("Check this column and correct any mistakes"),
         NOTICE,
         example="表.xlsx | column=类别 | count=12",
-    ),
-    "sheet-categories-blank": Wording(
-        N_("“{column}” was empty in {count} of the rows and was filled in from the description"),
-        N_("Check the result; next time, you can fill in this column for every row"),
-        NOTICE,
-        example="表.xlsx | column=类别 | count=2",
     ),
     "sheet-category-unsure": Wording(
         N_("The category cannot be determined from the description, so “{value}” is used for now"),
@@ -332,14 +302,6 @@ HEADINGS: dict[str, Wording] = {
         in_sheet=N_("If so, write it in the column “{column}”"),
         example="表.xlsx 第 5 行 | column=关联 | value=合同 2024-03",
     ),
-    "sheet-balance-reckoned": Wording(
-        N_(
-            "“{column}” is missing from the table, so it was calculated for each entry, starting from the previous period's balance"
-        ),
-        N_("Check this against the passbook and the cash on hand"),
-        NOTICE,
-        example="表.xlsx | column=结余",
-    ),
     "sheet-amount-reckoned": Wording(
         N_(
             "“{column}” is missing from the table, so it was calculated from the other figures in the same row"
@@ -375,17 +337,11 @@ HEADINGS: dict[str, Wording] = {
     ),
     "sheet-bank-sides": Wording(
         N_(
-            "These debits and credits are from the bank's point of view, judging by {reason}. They were swapped, so that credits are income and debits are expenses"
+            "Credits were read as income and debits as expenses, as on a bank statement or in an income or expense account"
         ),
         N_("Check that the income and expenses are correct"),
         NOTICE,
-        example="表.xlsx | reason=余额",
-    ),
-    "sheet-heading-likely": Wording(
-        N_("“{heading}” was read as “{column}”"),
-        N_("If that is wrong, change the heading"),
-        NOTICE,
-        example="表.xlsx 第 2 行「名称」 | column=名称 | heading=资源名称",
+        example="表.xlsx",
     ),
     "sheet-heading-left": Wording(
         N_("The column “{heading}” was not imported: the public table has no such column"),
@@ -410,12 +366,6 @@ HEADINGS: dict[str, Wording] = {
         at_desk=N_("Give the statement to the person who reconciles the accounts"),
         in_sheet=N_("Give the statement to the person who reconciles the accounts"),
         example="银行流水.xlsx",
-    ),
-    "sheet-joined": Wording(
-        N_("The tables for {period} were combined into one"),
-        N_("Check the tables, and submit any that belong to another period separately"),
-        NOTICE,
-        example="表.xlsx | period=2026年11月",
     ),
 }
 CELL_MEANINGS: dict[str, Wording] = {
@@ -458,28 +408,10 @@ CELL_MEANINGS: dict[str, Wording] = {
         ),
         example="账.csv I3「结余」 | value=4.36E+04",
     ),
-    "sheet-cell-picture": Wording(
-        N_("There are images in {count} of the cells, starting with this one. The images were not imported"),
-        N_("If they are receipts, attach them at the desk or with cunwu attach"),
-        NOTICE,
-        at_desk=N_("If they are receipts, add them under “Attach receipt”"),
-        in_sheet=N_("If they are receipts, add them at the desk under “Attach receipt”"),
-        example="账.xlsx E4 | count=3",
-    ),
     "sheet-amount-both": Wording(
         N_("This row has both income and expense"),
         N_("Split it into two rows of one entry each"),
         example="账.xlsx C4「收入」",
-    ),
-    "sheet-parties-kept": Wording(
-        N_(
-            "The payee, handler and approver are stored separately in the private folder for {count} of the rows"
-        ),
-        N_(
-            "They do not appear on any page, and only reviewers and auditors can see them; no action is needed"
-        ),
-        NOTICE,
-        example="账.xlsx | count=12",
     ),
     "sheet-parties-own": Wording(
         N_(

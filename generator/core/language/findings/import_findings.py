@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from generator.core.language.finding_kinds import AMOUNT_DOUBT, CONDUCT, NOTICE, ROW_DOUBT
 from generator.core.language.findings.column_findings import CELL_MEANINGS, COLUMN_CONTENTS, HEADINGS
-from generator.core.language.translate import N_, NN_, NP_, Wording
+from generator.core.language.translate import N_, NN_, Wording
 
 BOOKS: dict[str, Wording] = {
     "sheet-other-book": Wording(
@@ -210,14 +210,6 @@ BOOKS: dict[str, Wording] = {
             "All expenses are negative and some are marked as reversals, so it is unclear which ones are payments"
         ),
         N_("Write payments as positive numbers, and only reversals and refunds as negatives"),
-        example="账.xlsx",
-    ),
-    "sheet-subject-sides": Wording(
-        N_(
-            "The debits and credits refer to income and expense accounts, so credits were read as income and debits as expenses"
-        ),
-        N_("Check that the income and expenses are correct"),
-        NOTICE,
         example="账.xlsx",
     ),
     "sheet-summary-state": Wording(
@@ -722,10 +714,10 @@ PROOFS: dict[str, Wording] = {
         example="表.xlsx Sheet1 A9 | side=支出 | stated=3 | counted=2",
     ),
     "sheet-unit-applied": Wording(
-        N_("The sheet's amounts are in {unit} and were converted to yuan"),
+        N_("The figures in {unit} were converted to {expected}"),
         N_("Check that this is correct"),
         NOTICE,
-        example="表.xlsx | unit=万元",
+        example="表.xlsx | unit=万元 | expected=元",
     ),
     "sheet-names-masked": Wording(
         N_("The name was masked, so the text will be published as “{text}”"),
@@ -777,16 +769,18 @@ SHEETS: dict[str, Wording] = {
         example="表.xlsx",
     ),
     "sheet-damaged": Wording(
-        N_("This file is damaged and cannot be read"),
+        N_("This file is damaged, or is in a format that cannot be read"),
         N_("Try to open it in WPS or Excel; if it opens, save as xlsx and import; if not, use a backup"),
         example="表.xlsx",
     ),
     "sheet-bomb": Wording(
-        N_("This file is larger than {limit} MB when unpacked; it was not read"),
+        N_(
+            "This file was not read, because it has more than {sheets} worksheets or is larger than {limit} MB when unpacked"
+        ),
         N_(
             "A normal table is never this large; create a new workbook and paste in only the table to be published"
         ),
-        example="表.xlsx | limit=128",
+        example="表.xlsx | limit=128 | sheets=60",
     ),
     "sheet-too-large": Wording(
         N_("Worksheet “{sheet}” is too large (more than {limit} cells); it was not read"),
@@ -802,11 +796,6 @@ SHEETS: dict[str, Wording] = {
         ),
         example="表.xlsx | what=Word 文档",
     ),
-    "sheet-et": Wording(
-        N_("This type of .et file cannot be read"),
-        N_("Open it in WPS Spreadsheets and save as xlsx"),
-        example="表.et",
-    ),
     "sheet-open-mark": Wording(
         N_("This is the lock file of an open workbook, not the workbook itself"),
         N_(
@@ -821,36 +810,22 @@ SHEETS: dict[str, Wording] = {
         example="账.xls",
     ),
     "sheet-empty": Wording(
-        N_("The file has no content"),
-        NP_("wrong file suspected", "Check that you chose the right file"),
+        N_("The file has no text or figures"),
+        N_(
+            "Check that you chose the right file. If the table is an image in a workbook, type its figures into the cells"
+        ),
         example="表.csv",
-    ),
-    "sheet-image": Wording(
-        N_("The workbook contains only images and no table"),
-        N_("Figures in an image cannot be read; enter them in a table, then import it"),
-        example="表.xlsx",
     ),
     **PICTURES,
     **DOCUMENTS,
     **CELL_MEANINGS,
     **BOOKS,
-    "sheets-too-many": Wording(
-        N_("The file was not read because it has {count} worksheets; the limit is {limit}"),
-        N_("Save the worksheet to be imported as a file of its own"),
-        example="表.xlsx | count=61 | limit=60",
-    ),
     "sheet-encoding": Wording(
         N_("The text encoding cannot be determined: {why}"),
         N_(
             "Open and check it in WPS or Excel, save it as “CSV UTF-8 (Comma delimited)” or xlsx, then import"
         ),
         example="表.csv 第 1 行 | why=文件已损坏、混用了几种编码，或者用了不支持的编码",
-    ),
-    "sheet-macro": Wording(
-        N_("The workbook's macros were ignored"),
-        N_("Macros are not run; only the content of the cells is read"),
-        NOTICE,
-        example="表.xlsm",
     ),
     "sheet-notes": Wording(
         N_("Some cells have comments; the comments were not imported"),
@@ -860,17 +835,11 @@ SHEETS: dict[str, Wording] = {
     ),
     "sheet-pictures": Wording(
         N_("The table contains images, which were not imported"),
-        N_("If an image contains figures, enter them in the table"),
+        N_(
+            "If an image contains figures, enter them in the table. If it is a receipt, attach it to its entry after the import"
+        ),
         NOTICE,
         example="表.xlsx",
-    ),
-    "sheet-suffix": Wording(
-        N_(
-            "The file name ends in {suffix} but the content is really {really}, so it was read in that format"
-        ),
-        N_("Check that you chose the right file"),
-        NOTICE,
-        example="表.xls | really=xlsx | suffix=.xls",
     ),
     # Sheets
     "sheet-absent": Wording(
@@ -1118,16 +1087,6 @@ SHEETS: dict[str, Wording] = {
         N_("There is no date, so the period is unclear"),
         N_("Add the date"),
         example="表.xlsx 第 4 行「日期」",
-    ),
-    "sheet-by-dates": Wording(
-        N_("The table was divided into periods by date: {periods}"),
-        N_("Check this; if the whole table covers one period, specify it with --period"),
-        NOTICE,
-        at_desk=N_(
-            "Check this; if the whole table covers one period, enter the period under “This table is”"
-        ),
-        in_sheet=N_("Check that this is correct"),
-        example="表.xlsx | periods=2026年3月、2026年4月",
     ),
     "sheet-date-outside": Wording(
         N_("The date is outside the range in the title, {first} to {last}"),

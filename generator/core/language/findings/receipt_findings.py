@@ -105,14 +105,6 @@ ATTACHING: dict[str, Wording] = {
         N_("Only photos (JPEG, PNG, WebP, GIF) and PDF are accepted; save Word or Excel files as PDF"),
         example="a.xlsx",
     ),
-    "attach-suffix": Wording(
-        N_(
-            "The file name ends in {suffix} but the content is really {really}, so it was accepted in that format"
-        ),
-        N_("Check that you chose the right file"),
-        NOTICE,
-        example="a.jpg | really=PNG | suffix=.jpg",
-    ),
     "attach-caption": Wording(
         N_("The caption is not valid"),
         N_(

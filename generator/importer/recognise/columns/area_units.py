@@ -127,7 +127,7 @@ def _read_column(
             draft.plan.cells[row, row_units[row][0]] = BLANK
     if other_units and column.unit:
         draft.say(
-            "sheet-area-converted",
+            "sheet-unit-applied",
             label,
             column.name,
             unit=join_list(sorted(other_units)),

@@ -160,7 +160,6 @@ def _map_enum_column(draft: BlockDraft, label: HeadingLabel) -> None:
     if len(fitting) == 1:
         column = fitting[0]
         draft.take(label, column)
-        draft.say("sheet-heading-likely", label, column.name, column=column.name)
         if column.role == "account":
             for row, text in draft.cells.texts(label).items():
                 draft.plan.cells[row, label.column] = text_cell(account_named(text))

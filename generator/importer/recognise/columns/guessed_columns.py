@@ -84,7 +84,6 @@ def take_guesses(draft: BlockDraft) -> None:
             should_map = is_sole
         if should_map:
             draft.take(label, column)
-            draft.say("sheet-heading-likely", label, column.name, column=column.name)
 
 
 def take_product(draft: BlockDraft) -> None:
@@ -140,7 +139,6 @@ def take_names(draft: BlockDraft) -> None:
     best = [label for label in signs if any(signs[label]) and signs[label] == max(signs.values())]
     if len(best) == 1:
         draft.take(best[0], draft.vocabulary.schema.field_named(name))
-        draft.say("sheet-heading-likely", best[0], name, column=name)
     elif best:
         draft.supplied.add(name)
         draft.ask_for_field(best[0])

@@ -127,9 +127,8 @@ def place_monthly_sum(draft: BlockDraft) -> None:
     may_be_rate = bool(household_sizes - {1}) and len(set(draft.cells.figures(label).values())) == 1
     if not may_be_rate and not draft.vocabulary.is_confirmed(label.upper, label.lower):
         draft.take(label, column)
-        draft.say(
-            MONTHLY_ROLL if is_longer else "sheet-heading-likely", label, column.name, column=column.name
-        )
+        if is_longer:
+            draft.say(MONTHLY_ROLL, label, column.name, column=column.name)
     elif is_longer:
         _ask_if_rate(draft, label, column, {"月"})
 
@@ -159,8 +158,6 @@ def doubt_amounts(draft: BlockDraft) -> None:
                 " total)"
             )
             draft.ask_meaning(label, column, doubt)
-        elif draft.in_role("standard") is None and label.text != column.name:
-            draft.say("sheet-heading-likely", label, column.name, column=column.name)
 
 
 def _check_cumulative_rent(draft: BlockDraft) -> None:

@@ -332,9 +332,8 @@ class _CategoryChooser:
         """Return the finding that counts the records whose category was filled in."""
         name = self._category
         is_added = name in filled[0].added.values()
-        code = "sheet-categories" if is_added else "sheet-categories-blank"
         index = self.place(filled[0]) if is_added else None
-        return reporter.finding(code, None, index, under=name, column=name, count=len(filled))
+        return reporter.finding("sheet-categories", None, index, under=name, column=name, count=len(filled))
 
     def _recognise(
         self, text: str, side: str, keywords: Keywords, among: Collection[str] | None = None

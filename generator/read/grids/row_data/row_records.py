@@ -12,7 +12,7 @@ from datetime import timedelta
 from decimal import Decimal
 from typing import Any, NamedTuple
 
-from generator.core.language import _, join_list
+from generator.core.language import _
 from generator.core.values.item import NO_LEDGER_COLUMNS, Field, LedgerColumns, TableSchema
 from generator.core.values.period import Period
 from generator.core.values.proof import Proof
@@ -272,24 +272,16 @@ def opening_record(
         _move_to_balance(cells, amount, schema=schema, balance=balance)
     if summary_column is not None and summary_column not in record.added.values():
         cells[summary_column] = cells[summary_column] or label
-    filled = []
     first_day = context.options.first_day
     if kind is not None and cells[kind] not in opening_words(context.schema):
         allowed = _allowed_opening_words(schema, kind)
         named = opening_category(context, cells[kind], label, opening_categories(schema))
         cells[kind] = named or next(iter(allowed), cells[kind])
-        filled.append(kind)
+        if day is not None and first_day is not None and cells[day] == str(first_day - timedelta(days=1)):
+            # A balance dated the last day of the previous period opens this period.
+            cells[day] = first_day.isoformat()
     if day is not None and day not in problem_columns and not cells[day] and first_day is not None:
         cells[day] = first_day.isoformat()
-        filled.append(day)
-    if day is not None and first_day and kind in filled and cells[day] == str(first_day - timedelta(days=1)):
-        # A balance dated the last day of the previous period opens this period.
-        cells[day] = first_day.isoformat()
-    if filled:
-        problems = (
-            *problems,
-            context.reporter.finding("sheet-opening", record.row, columns=join_list(filled)),
-        )
     return replace(record, cells=cells, is_opening=True), problems
 
 

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import TableSchema
 from generator.read.formats.cells.header_names import side_in
@@ -85,11 +84,8 @@ def settle_sides(
         ]
     if vote >= 0:
         return None
-    if income is debit and account_vote and as_mapped == swapped:
-        context.report("sheet-subject-sides")
-    elif income is debit:
-        reason = _("the balances") if as_mapped != swapped else _("the form and the descriptions")
-        context.report("sheet-bank-sides", reason=reason)
+    if income is debit:
+        context.report("sheet-bank-sides")
     return _with_swapped_fields(block, pair)
 
 
