@@ -73,6 +73,7 @@ def test_every_code_has_exactly_one_home():
     of_links = ["link-unknown", "link-ambiguous", "link-no-meeting"]  # tests/check/books/test_links.py
     # tests/whole/released/test_misread_tables.py, tests/publish/test_kept_versions.py
     of_shown = ["shown-doubt", "shown-error", "shown-withdrawn"]
+    of_shown += ["file-overwritten"]  # tests/read/folders/test_free_names.py
     of_shown += ["list-waiting"]  # tests/check/test_merged_lists.py
     # tests/check/test_big_mistakes.py, tests/publish/test_shown_mistakes.py
     of_mistakes = ["period-dates", "period-early", "unit-doubt", "row-no-money"]

@@ -94,16 +94,17 @@ def _chosen(file: Resource, checked: Resource, old: Resource | None, old_checked
         why = _("this clone does not contain it (the clone is shallow, or personal data was purged)")
     elif old_checked.is_withheld:
         why = _("it also fails the current checks")
-    elif not _is_unread(file) and drops_a_text(old, file.committed or b""):
+    elif not _is_other_content(checked) and drops_a_text(old, file.committed or b""):
         why = _("this change also alters a text or receipt, perhaps to remove a name")
     else:
         return replace(old, waiting=checked.findings)
     return replace(file, findings=(*file.findings, Finding.of("shown-withdrawn", Place(file.path), why=why)))
 
 
-def _is_unread(file: Resource) -> bool:
-    """Return whether the file is too large or only a pointer, so that its empty content is not a deletion."""
-    return any(finding.code in UNKNOWN_CONTENT for finding in file.findings)
+def _is_other_content(file: Resource) -> bool:
+    """Return whether the file is unread or holds another record, so that a missing text is not a deletion."""
+    codes = (*UNKNOWN_CONTENT, "file-overwritten", "period-dates")
+    return any(finding.code in codes for finding in file.findings)
 
 
 def _first_stopped(resources: Iterable[Resource]) -> list[Resource]:

@@ -16,6 +16,7 @@ from pathlib import Path
 
 from generator.commands.owning_county import owning_county_language
 from generator.commands.terminal import warn
+from generator.core.config.folder_names import custom_items_in, select_custom_items
 from generator.core.config.staff_language import county_around
 from generator.core.config.user_language import (
     BY_SCRIPT,
@@ -47,6 +48,7 @@ def command_language(words: list[str]) -> Iterator[None]:
     asked = typed or os.environ.get(ASKED, "")
     arguments = words[1:]
     county = _county_of(arguments)
+    select_custom_items(custom_items_in(county))
     choice = _choose(county, arguments, asked)
     if not choice.stated and choice.default == SOURCE and _needs_hint(arguments):
         warn(ENGLISH_HINT)

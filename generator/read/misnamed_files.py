@@ -59,7 +59,7 @@ def misnamed_finding(file: SourceFile, village: Village, config: CountyConfig) -
         if file.stem and (slug := read_stem(file.stem)[1]):
             words += ("--slug", slug)
         advice = _("Import it, then move it out of the repository: {command}").format(
-            command=_command(*words)
+            command=shell_command(*words)
         )
     endings = item.formats[0]
     if item.formats == TABLE_FORMATS:
@@ -79,7 +79,7 @@ def income_statement_finding(file: SourceFile, village: Village, config: CountyC
         return None
     path = _from_root(file, config)
     options = ("--village", village.slug, "--item", _STATEMENT_ITEM)
-    command = _command("cunwu", "import", path, *options)
+    command = shell_command("cunwu", "import", path, *options)
     return Finding.of("file-income-statement", Place(file.display_path), command=command)
 
 
@@ -105,7 +105,7 @@ def duplicate_finding(file: SourceFile, other: SourceFile, config: CountyConfig)
         folder = _from_root(guest, config).parent.with_name(guest.item)
         command = _move_command(guest, folder / guest.name, config)
         if not (config.root / folder).is_dir():
-            command = f"{_command('mkdir', folder)}; {command}"
+            command = f"{shell_command('mkdir', folder)}; {command}"
         advice = _("Move the statement to its own folder: {command}").format(command=command)
     return Finding.of("period-duplicate", Place(file.display_path), other=other.display_path, advice=advice)
 
@@ -117,28 +117,41 @@ def _move_command(file: SourceFile, new: PurePosixPath, config: CountyConfig) ->
         git = ["git", "-C", str(old.parent)]
         old = PurePosixPath(old.name)
         new = PurePosixPath(new.name)
-    command = _command(*git, "mv", old, new)
+    command = shell_command(*git, "mv", old, new)
     is_new = git_output(Path(file.path).parent, "ls-files", "--others", "--", f":(literal){file.name}")
-    return f"{_command(*git, 'add', old)}; {command}" if is_new else command
+    return f"{shell_command(*git, 'add', old)}; {command}" if is_new else command
 
 
 def _rename_advice(file: SourceFile, item: DisclosureItem, config: CountyConfig) -> str:
-    path = Path(file.path)
-    period = _stated_period(file, item) or _period_leading_name(file, item)
+    command = rename_command(file, item, config)
+    if _period_of_file(file, item):
+        return _("Rename it to match the dates in it: {command}").format(command=command)
+    advice = _("Put the period into the file's name, in place of {placeholder}: {command}")
+    return advice.format(placeholder=_placeholder(item), command=command)
+
+
+def rename_command(file: SourceFile, item: DisclosureItem, config: CountyConfig) -> str:
+    """Return the command that names a file after its period, or after a placeholder if it states none."""
+    path = _from_root(file, config)
+    period = _period_of_file(file, item)
     if period is None:
-        placeholder = PLACEHOLDERS.get(item.period_kind or "", "YYYY-MM-DD")
-        command = _move_command(file, _from_root(file, config).with_stem(placeholder), config)
-        advice = _("Put the period into the file's name, in place of {placeholder}: {command}")
-        return advice.format(placeholder=placeholder, command=command)
-    taken = stored_records(path.parent, item.formats)
+        return _move_command(file, path.with_stem(_placeholder(item)), config)
+    taken = stored_records(config.root / path.parent, item.formats)
     stems = (stem_of(period, str(number) if number > 1 else "") for number in count(1))
     free = next(stem for stem in stems if stem not in taken)
     # A ledger keeps a name that says whose book it is, such as cash.csv.
-    of_book = _from_root(file, config).with_name(f"{period.text}-{file.name}")
+    of_book = path.with_name(f"{period.text}-{file.name}")
     if book_in_name(str(of_book)) and record_stem(of_book.name) == period.text:
         free = of_book.stem
-    command = _move_command(file, _from_root(file, config).with_stem(free), config)
-    return _("Rename it to match the dates in it: {command}").format(command=command)
+    return _move_command(file, path.with_stem(free), config)
+
+
+def _placeholder(item: DisclosureItem) -> str:
+    return PLACEHOLDERS.get(item.period_kind or "", "YYYY-MM-DD")
+
+
+def _period_of_file(file: SourceFile, item: DisclosureItem) -> Period | None:
+    return _stated_period(file, item) or _period_leading_name(file, item)
 
 
 def _period_leading_name(file: SourceFile, item: DisclosureItem) -> Period | None:
@@ -197,6 +210,7 @@ def _from_root(file: SourceFile, config: CountyConfig) -> PurePosixPath:
     return PurePosixPath(path)
 
 
-def _command(*words: object) -> str:
+def shell_command(*words: object) -> str:
+    """Return a command that can be printed and pasted."""
     quoted = (word if re.fullmatch(r"[\w./-]+", word) else shlex.quote(word) for word in map(str, words))
     return mask_digits(printable(" ".join(quoted)))

@@ -129,7 +129,7 @@ class PackageReader:
             if isinstance(resource, Finding):
                 findings.append(resource)
             else:
-                resources.append(resource)
+                resources.append(self._unless_reused(resource, file))
         resources = self._with_commitments(village, resources, listing.commitments, findings)
         if any(format_of(record.path) == "yaml" and not record.item.is_document for record in resources):
             from generator.read.folders.yaml_copies import without_yaml_copies
@@ -184,6 +184,14 @@ class PackageReader:
 
     def _read_stored_version(self, ledger: Resource, content: bytes) -> Resource:
         return self.read_version(ledger, content, ledger.mappings)
+
+    def _unless_reused(self, resource: Resource, file: SourceFile) -> Resource:
+        if not resource.is_named_freely or self._shown.online(resource.unique_path) in ("", resource.sha256):
+            return resource
+        # Imported late, because few freely named files are edited after their publication.
+        from generator.read.reused_files import unless_reused
+
+        return unless_reused(resource, file, self._shown, self._config)
 
     def _precedence(self, file: SourceFile) -> tuple[bool, bool]:
         return precedence(file.name, is_online=bool(self._shown.online(file.display_path)))

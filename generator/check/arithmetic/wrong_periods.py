@@ -28,8 +28,8 @@ def dated_in_another_period(ledger: Resource, ledgers: Sequence[Resource]) -> It
     if not _has_no_date_in_period(ledger):
         return
     period = ledger.period
-    # A copy of another ledger needs its old rows deleted, and not a new name.
-    if any(finding.code == "row-copied" for finding in ledger.findings):
+    # A copy of another ledger needs its old rows deleted, and an overwritten one needs restoring.
+    if any(finding.code in ("row-copied", "file-overwritten") for finding in ledger.findings):
         return
     # A month without entries may consist of an opening balance that is dated in the month before.
     dates = _entry_dates(ledger)

@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from generator.check.reports.finding_json import FindingDict, finding_as_dict
+from generator.core.config.folder_names import custom_items_in, select_custom_items
 from generator.core.config.staff_language import staff_language
 from generator.core.config.translations import load_user_language
 from generator.core.language import for_user
@@ -22,13 +23,14 @@ class CountyWording:
     """The wording of one county. ``english`` is None in a Chinese county, whose texts stay as they are."""
 
     english: Language | None = None
+    custom_items: frozenset[str] = frozenset()
 
     @classmethod
     def of(cls, root: Path) -> CountyWording:
         """Return the wording of the county at ``root``, even if its settings have an error."""
         if staff_language(root) != ENGLISH:
-            return cls()
-        return cls(load_user_language(root, ENGLISH, ENGLISH))
+            return cls(None, custom_items_in(root))
+        return cls(load_user_language(root, ENGLISH, ENGLISH), custom_items_in(root))
 
     @property
     def language(self) -> str:
@@ -37,7 +39,8 @@ class CountyWording:
 
     @contextmanager
     def applied(self) -> Iterator[None]:
-        """Within the block, word messages and errors as a command does in the county's language."""
+        """Within the block, read folders and word messages as a command does in the county."""
+        select_custom_items(self.custom_items)
         if self.english is None:
             yield
             return

@@ -12,7 +12,7 @@ from generator.core.config.catalogue.due_dates import Profile, Workdays, load_pr
 from generator.core.config.catalogue.guides import require_guides
 from generator.core.config.catalogue.schemas import Catalogue, load_catalogue
 from generator.core.config.catalogue.statutes import Statutes, load_statutes
-from generator.core.config.folder_names import reserve_item_names
+from generator.core.config.folder_names import custom_items_in, select_custom_items
 from generator.core.config.rule_files import RuleFiles, uses_built_in
 from generator.core.config.settings import DOORS, Settings, load_settings
 from generator.core.config.translations import load_languages, with_usual_title
@@ -80,12 +80,13 @@ class CountyConfig:
     everyday_words: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     # Whether the schemas and profiles that the county lacks come from the program.
     uses_built_in: bool = False
+    custom_items: frozenset[str] = frozenset()
 
     def __post_init__(self) -> None:
-        reserve_item_names(self.catalogue.versions)
+        select_custom_items(self.custom_items)
 
     def __reduce__(self) -> tuple[type[CountyConfig], tuple[object, ...]]:
-        # Workers and the cache restore a configuration by its constructor, which reserves the names.
+        # Workers and the cache restore a configuration by its constructor, which selects its custom items.
         return CountyConfig, tuple(getattr(self, member.name) for member in fields(self))
 
     def kept_items(self) -> list[tuple[str, tuple[DisclosureItem, ...]]]:
@@ -190,6 +191,7 @@ def load_config(
         ),
         everyday_words=load_everyday_words(rules),
         uses_built_in=uses_built_in(rules),
+        custom_items=custom_items_in(root),
     )
 
 

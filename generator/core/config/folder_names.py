@@ -9,28 +9,39 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterable
+from collections.abc import Container
 from functools import cache
 from pathlib import Path
 
 from generator import SHIPPED_FOLDER
+from generator.core.config.schema_files import item_name
 
 _SCHEMAS = SHIPPED_FOLDER / "schemas"
 # Every commit waits for these names, and searching the schemas is much faster than parsing them.
 _NAMES = r"(?m)^title: (\S+)|^  folders: \[([^]]*)\]"
-# The names of the custom items. Paths are interpreted in many places that have no county at
-# hand, and a process works for one county, so the process keeps these names.
-_reserved: set[str] = set()
+# The custom items of the current county. Each command, call of the API and configuration selects them,
+# because most code that interprets a path has no county at hand.
+_selected: frozenset[str] = frozenset()
 
 
-def reserve_item_names(names: Iterable[str]) -> None:
-    """Make the ``names`` of a county's items mean those items, even if they are aliases of others."""
-    _reserved.update(name for name in names if name not in _built_in_items())
+def custom_items_in(root: Path | None) -> frozenset[str]:
+    """Return the names of the items that only the county at ``root`` defines."""
+    schemas = (root / "schemas").glob("*.*") if root else ()
+    return frozenset(item_name(path.name) for path in schemas) - _built_in_items()
 
 
-def item_of_folder(name: str) -> str:
-    """Return the name of the item that a folder is named after; any other ``name`` is returned unchanged."""
-    if name in _built_in_items() or name.lower() in _reserved:
+def select_custom_items(names: frozenset[str]) -> None:
+    """Interpret folders for a county with these custom items, in place of those of the previous county."""
+    global _selected  # noqa: PLW0603 (threads of the desk and of a build must see the same names)
+    _selected = names
+
+
+def item_of_folder(name: str, custom: Container[str] | None = None) -> str:
+    """Return the name of the item that a folder is named after; any other ``name`` is returned unchanged.
+
+    The ``custom`` items are those of the selected county by default.
+    """
+    if name in _built_in_items() or name.lower() in (_selected if custom is None else custom):
         return name
     spelling = name.lower().replace("-", "_").replace(" ", "_")
     return _items_by_name().get(spelling, name)

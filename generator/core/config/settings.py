@@ -14,8 +14,6 @@ from typing import NamedTuple
 
 from generator.core.config.catalogue.county_words import FILE, NO_WORDS, CountyWords, county_words
 from generator.core.config.config_reader import Section, decode_text, load_section, section_of
-from generator.core.config.folder_names import reserve_item_names
-from generator.core.config.schema_files import item_name
 from generator.core.config.site_address import NO_ADDRESS, find_address, is_address
 from generator.core.language import _, translate_message
 from generator.core.values.finding import SetupError
@@ -232,7 +230,6 @@ def load_settings(root: Path, *, needs_private: bool = False, proposed: bytes = 
     A ``proposed`` content is read in the file's place.
     """
     _refuse_folder_above_county(root)
-    reserve_item_names(item_name(path.name) for path in (root / "schemas").glob("*.*"))
     section = section_of(*decode_text(FILE, proposed)) if proposed else load_section(root / FILE, root)
     county = section.section("county")
     start = section.day("disclosure_start")

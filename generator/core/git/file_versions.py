@@ -74,8 +74,22 @@ def committed_names(folder: Path, path: str, names_of: NamesOf) -> list[str]:
     return [path, *sorted(other for other in beside if wanted.intersection(names_of(other)))]
 
 
+class CommittedFile(NamedTuple):
+    """The ``content`` that a ``commit`` has at ``path``."""
+
+    commit: str
+    path: str
+    content: bytes
+
+
 def committed_version(folder: Path, path: str, sha256: str, names_of: NamesOf | None = None) -> bytes | None:
-    """Return the bytes with this digest that ``path`` below ``folder`` had in a commit that HEAD reaches.
+    """Return the content of the ``committed_file``."""
+    file = committed_file(folder, path, sha256, names_of)
+    return file.content if file else None
+
+
+def committed_file(folder: Path, path: str, sha256: str, names_of: NamesOf | None) -> CommittedFile | None:
+    """Return the version with this digest that ``path`` below ``folder`` had in a commit that HEAD reaches.
 
     With ``names_of`` all its ``committed_names`` are searched.
     """
@@ -85,5 +99,5 @@ def committed_version(folder: Path, path: str, sha256: str, names_of: NamesOf | 
             for commit in (commits or "").split():
                 content = reader.read(f"{commit}:./{name}")
                 if content is not None and hashlib.sha256(content).hexdigest() == sha256:
-                    return content
+                    return CommittedFile(commit, name, content)
     return None

@@ -289,7 +289,17 @@ class Resource:
     @property
     def title(self) -> str:
         """Return what a villager calls this page: period, scheme or item."""
-        return _titled(self.stated_period.title, self.as_part(self.subject))
+        subject = self.subject
+        if self.slug or self.is_named_freely:
+            subject = self.title_of_set or subject
+        return _titled(self.stated_period.title, self.as_part(subject))
+
+    @property
+    def title_of_set(self) -> str:
+        """Return the title that a set of rules states; "" for any other record, or if it is held back."""
+        if self.item.name != "village_rules" or self.is_held_back:
+            return ""
+        return "".join(self.table.texts.get(self.table.schema.name_of("lead") or "", ()))
 
     @property
     def stated_period(self) -> Period:

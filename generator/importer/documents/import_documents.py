@@ -45,6 +45,7 @@ from generator.importer.documents.reading.yaml_record import (
     likely_items,
     read_record,
 )
+from generator.importer.documents.rules_address import slug_of_rules
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_results import ImportedDocument, ImportedTable, ImportReport
 from generator.importer.import_tables import import_tables
@@ -69,6 +70,7 @@ from generator.read.folders.find_files import County
 from generator.read.folders.stored_files import format_of, record_stem
 from generator.read.formats.office.text_blocks import Block
 from generator.read.grids.cell_findings import CellFinding
+from generator.subjects.rules.edition import RULES
 
 if TYPE_CHECKING:
     from generator.importer.documents.recognise_document import RecognisedDocument
@@ -254,6 +256,8 @@ def _import_one(file: str, content: bytes, sheet: str, run: DocumentImport) -> l
         is_filed=is_filed,
         is_tally=recognised.is_tally,
     )
+    if item.name == RULES and not draft.slug:
+        draft = replace(draft, slug=slug_of_rules(draft, run.config))
 
     table, fields = _mask_and_check(draft, source, run)
     table.file = file

@@ -16,11 +16,12 @@ def told_apart(resources: Iterable[Resource]) -> Iterator[Resource]:
 
     ``position`` numbers them from 1. ``owner`` is set if a file covers one entity that no other file covers.
 
-    Items with named subsidy schemes get no labels.
+    Items with named subsidy schemes get no labels, and neither do sets of rules with different titles.
     """
     for _period, group in groupby(resources, key=lambda resource: (resource.item.name, resource.period)):
         files = list(group)
-        if len(files) == 1 or files[0].item.schemes:
+        titles = {file.title_of_set for file in files} - {""}
+        if len(files) in (1, len(titles)) or files[0].item.schemes:
             yield from files
             continue
         entities = [_entities(file) for file in files]

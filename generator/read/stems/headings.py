@@ -17,10 +17,10 @@ from generator.read.tables.table_reader import TableReader
 
 
 class Heading(NamedTuple):
-    """A record's title, its date as text, and the period that its stem would have."""
+    """A record's title, its date, and the period that its stem would have."""
 
     title: str = ""
-    day: str = ""
+    day: date | None = None
     period: Period | None = None
 
 
@@ -30,22 +30,23 @@ def heading_of(item: DisclosureItem, content: bytes, name: str) -> Heading:
         return Heading()
     if not item.is_document:
         period = _ledger_period(item, content, name)
-        return Heading("", period.text, period) if period else Heading()
+        return Heading("", period.start, period) if period else Heading()
     fields = fields_of(item, content, name)
     title = fields.get(item.schema.name_of("lead") or "", "")
     day = fields.get(item.schema.name_of("date") or "", "")
     if not day and item.in_force:
         day = fields.get(item.in_force.first, "")
-    period = period_in_name(day)
-    if period and item.cadence == "standing":
-        period = Period.holding(period.start, "year")
-    return Heading(title, day, period)
+    stated = period_in_name(day)
+    if stated is None:
+        return Heading(title)
+    period = Period.holding(stated.start, "year") if item.cadence == "standing" else stated
+    return Heading(title, stated.start, period)
 
 
 def _ledger_period(item: DisclosureItem, content: bytes, name: str) -> Period | None:
     """Return the period on which a ledger's dates, its titles and a name such as october.csv agree."""
-    table, _findings = read_csv(content, name, TableReader(item.schema))
-    days = _entry_days(table)
+    table = read_ledger(item, content, name)
+    days = entry_days(table)
     if not days:
         return None
     period = period_in_name(f"{max(days).year}年 {name}")
@@ -59,7 +60,12 @@ def _ledger_period(item: DisclosureItem, content: bytes, name: str) -> Period | 
     return period if any(period.start <= day <= period.end for day in days) else None
 
 
-def _entry_days(table: Table) -> list[date]:
+def read_ledger(item: DisclosureItem, content: bytes, name: str) -> Table:
+    """Return a ledger's table, read without a period."""
+    return read_csv(content, name, TableReader(item.schema))[0]
+
+
+def entry_days(table: Table) -> list[date]:
     """Return a ledger's dates. An opening balance may be dated the day before its period, so it is moved."""
     schema = table.schema
     categories = table.values.get(schema.name_of("category") or "", ())

@@ -10,6 +10,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
+from datetime import date
 from functools import cached_property, partial
 from itertools import count
 
@@ -94,7 +95,7 @@ class StemBook:
         waiting = sorted(files, key=lambda file: file.name)
         for rule in (self.logged_stem, self._kept_stem, _fixed_stem):
             waiting = self._apply(rule, waiting)
-        waiting.sort(key=lambda file: file.heading.day)
+        waiting.sort(key=lambda file: file.heading.day or date.min)
         for rule in (
             partial(self._vacant_stem, self._has_same_heading),
             partial(self._vacant_stem, self._has_same_title),
@@ -141,7 +142,7 @@ class StemBook:
 
     def _has_same_heading(self, file: Version, stem: str) -> bool:
         earlier = self._records[stem]
-        return earlier is not None and file.heading.day != "" and earlier.heading == file.heading
+        return earlier is not None and file.heading.day is not None and earlier.heading == file.heading
 
     def _has_same_title(self, file: Version, stem: str) -> bool:
         earlier = self._records[stem]
@@ -152,7 +153,8 @@ class StemBook:
 
     def _has_same_date(self, file: Version, stem: str) -> bool:
         earlier = self._records[stem]
-        return earlier is not None and file.heading.day != "" and earlier.heading.day == file.heading.day
+        day = file.heading.day
+        return earlier is not None and day is not None and earlier.heading.day == day
 
     def _is_lost_of_same_period(self, file: Version, stem: str) -> bool:
         return self._is_lost_nearby(file, stem) and file.is_dated_to(stem)

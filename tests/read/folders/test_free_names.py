@@ -5,12 +5,13 @@ from __future__ import annotations
 import json
 import pickle
 import shutil
+from datetime import date
 from pathlib import Path
 
 import pytest
 
 from generator.admin.county.template_files import shipped_catalogue
-from generator.core.config import folder_names
+from generator.api import open_county
 from generator.core.config.county_config import load_config
 from generator.core.config.folder_names import item_of_folder
 from generator.publish.releases.record_hashes import record_hashes
@@ -71,22 +72,28 @@ def test_every_title_names_its_item():
     assert [item_of_folder(item.title) for item in items] == [item.name for item in items]
 
 
-def test_a_custom_item_keeps_a_name_that_is_an_alias(county: EnglishCounty, monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.setattr(folder_names, "_reserved", set())
+def test_a_custom_item_keeps_a_name_that_is_an_alias_only_in_its_county(tmp_path: Path):
+    county = EnglishCounty(tmp_path / "a")
     schema = "title: Ponds\nfields: [{name: area, type: number}]\n"
     county.write("schemas/rules.yaml", schema + "disclosure: {category: finance, cadence: yearly}\n")
     path = f"{VILLAGE}/rules/2026.csv"
     county.write(path, "area\n12\n")
+    other = EnglishCounty(tmp_path / "b")
+    other.write(f"{VILLAGE}/rules/ferry.yml", FERRY)
 
     config = load_config(county.root)
 
     assert parse_record_path(path, config).name == "rules"
     assert path in record_hashes(config)
     assert item_of_folder("村规") == "village_rules"
+    with_ponds = open_county(county.root)
+    with_ferry = open_county(other.root)
+    assert len(list(with_ponds.tables("rules"))) == 1
+    assert len(list(with_ferry.tables("village_rules"))) == 1
     # A worker process receives the configuration as a pickle.
-    monkeypatch.setattr(folder_names, "_reserved", set())
     pickle.loads(pickle.dumps(config))
     assert item_of_folder("rules") == "rules"
+    assert stems(other) == {"ferry.yml": "2026"}
 
 
 def test_a_list_of_people_is_refused_under_every_name_of_its_folder(county: EnglishCounty):
@@ -199,6 +206,9 @@ def test_a_published_document_keeps_its_stem_and_hides_its_name(county: EnglishC
         "village_rules/2026--2.yaml": True,
     }
     county.run("verify", "../www/current")
+    corrections = (county.root / "site/en/qingshi/corrections/index.html").read_text("utf-8")
+    assert "Ferry rules" in corrections
+    assert "no. 2" not in corrections
     site = county.root / "site"
     assert not [file for file in site.rglob("*.*") if file.is_file() and b"zhang-" in file.read_bytes()]
     assert "20 September" not in (site / "en/qingshi/election/2026-09-20/index.html").read_text("utf-8")
@@ -221,3 +231,55 @@ def test_renaming_folders_logs_nothing(tmp_path: Path):
     last = (county.root / "disclosure-log.jsonl").read_text(encoding="utf-8").splitlines()[-1]
     assert not json.loads(last).get("shown")
     county.run("verify", "../www/current")
+
+
+def test_an_import_replaces_only_the_set_with_its_title(county: EnglishCounty):
+    ferry = "title,Ferry rules\nadopted,2026-06-08\nnumber,text\n1,The ferry carries 12 passengers.\n"
+    county.write(f"{VILLAGE}/rules/code.yaml", CODE)
+    stored = county.write(f"{VILLAGE}/rules/ferry.csv", ferry)
+    county.commit()
+    options = ("--village", "qingshi", "--item", "village_rules", "--replace")
+    market = "title: Market rules\nadopted: 2026-07-01\narticles: [Stalls open at six.]\n"
+
+    report = county.run("import", county.write("../ferry.csv", ferry.replace("12", "15")), *options)
+    county.run("import", county.write("../market.yaml", market), *options)
+
+    assert "editions-unordered" not in report
+    assert "15 passengers" in stored.read_text("utf-8")
+    assert stems(county) == {"code.yaml": "2026", "ferry.csv": "2026--2", "2026--3.yaml": "2026--3"}
+
+
+def errors(county: EnglishCounty) -> list[dict]:
+    findings = open_county(county.root).check(date(2027, 1, 9)).findings
+    return [finding for finding in findings if finding["severity"] == "error"]
+
+
+@pytest.mark.slow
+def test_reusing_a_published_file_loses_nothing(county: EnglishCounty):
+    november = "4,2026-11-03,Stamps,,10\n5,2026-11-05,Paper,,20\n"
+    ledger = f"{VILLAGE}/finances/ledger.csv"
+    county.write(ledger, LEDGER)
+    county.write(f"{VILLAGE}/rules/rules.yaml", CODE)
+    county.write(f"{VILLAGE}/elections/vote.yaml", MAIN)
+    publish(county)
+    county.write(ledger, LEDGER + november)
+    assert [error["code"] for error in errors(county)] == ["date-outside"]
+    county.write(ledger, LEDGER.splitlines(keepends=True)[0] + november)
+    county.write(f"{VILLAGE}/rules/rules.yaml", FERRY)
+    county.write(f"{VILLAGE}/elections/vote.yaml", SUPERVISORS.replace("421", "400").replace("251", "260"))
+    county.commit()
+
+    county.run("build", "--workers", "1", code=1)
+
+    for page, text in {"finance/2026-10": "Canal repair", "village_rules/2026": "rubbish"}.items():
+        assert text in (county.root / f"site/en/qingshi/{page}/index.html").read_text("utf-8")
+    found = errors(county)
+    assert [error["code"] for error in found] == ["file-overwritten"] * 3
+    for error in found:
+        for command in error["hint"].rpartition(": ")[2].split("; "):
+            county.git(*command.split()[1:])
+    assert set(publish(county)) - {"publications.csv"} == {
+        "election/2026-10-11.yaml",
+        "finance/2026-11.csv",
+        "village_rules/2026--2.yaml",
+    }

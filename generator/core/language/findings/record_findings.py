@@ -199,6 +199,14 @@ RECORDS: dict[str, Wording] = {
         example="finance/2026年2月.csv | other=content/qingxi/qingshi/finance/2026-02.csv"
         " | advice=要更正，请改那一个，删去这一个；是同一期的另一份，请在文件名末尾加上 --2",
     ),
+    "file-overwritten": Wording(
+        N_("This file is published as the record for {period}, and now holds another record"),
+        N_(
+            "If it is a correction, name the file {name}. Otherwise give the new record its own file, and restore the published one: {command}"
+        ),
+        at_desk=N_("Submit the new record on its own, and leave the published one as it is"),
+        example="finance/ledger.csv | period=2026年2月 | name=2026-02.csv | command=git mv …",
+    ),
     "period-overlap": Wording(
         N_("This ledger was not accepted because {period} overlaps the existing ledger for {other}"),
         N_(

@@ -72,7 +72,10 @@ def _readable_slug(scheme: str, item: DisclosureItem) -> str:
     name = spelt_name(scheme)
     if not name or item.open_schemes is None:
         return ""
-    slug = "-".join(name.lower().replace("'", "").split())
+    slug = "-".join(name.lower().split())
+    # A slug has only small letters, so the title of "HIV care" could not be read back from it.
+    if any(word[1:] != word[1:].lower() for word in name.split()):
+        return ""
     # The slug must not be read back as another scheme, or its last word as the number of a batch.
     is_faithful = slug not in item.schemes and item.batch_of(slug) == BatchName(slug)
     shows_more = item.withholds(scheme) and not item.withholds(slug)

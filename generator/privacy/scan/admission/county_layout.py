@@ -9,7 +9,7 @@ from functools import cache, cached_property, partial
 from typing import NamedTuple
 
 from generator.core.config.engine_version import LOCK
-from generator.core.config.folder_names import item_of_folder, reserve_item_names
+from generator.core.config.folder_names import item_of_folder
 from generator.core.config.permissions import BANK_MARKS
 from generator.core.config.schema_files import is_schema, item_name
 from generator.core.config.vocabulary import VOCABULARY_PATH
@@ -85,7 +85,6 @@ class CountyLayout:
                 self._counties.append(_county(path.removesuffix(SETTINGS), content))
             elif not _VOCABULARY.fullmatch(path) and is_schema(path, files, partial(bytes, content)):
                 self._schemas.setdefault(item_name(path), []).append(SchemaFile(path, files))
-        reserve_item_names(self._schemas)
         # A county in a subfolder comes before the one around it.
         self._counties.sort(key=lambda county: len(county.top), reverse=True)
         # Finding an item's totals searches the text of every schema.
@@ -136,7 +135,9 @@ class CountyLayout:
         *folders, name = path.split("/")
         # A village's files are in township/village/, and the county's own are in _county/.
         village_depth = 1 if folders[:1] == [_COUNTY_FOLDER] else 2
-        folders[village_depth:] = map(item_of_folder, folders[village_depth:])
+        folders[village_depth:] = (
+            item_of_folder(folder, self._schemas) for folder in folders[village_depth:]
+        )
         item = next((folder for folder in reversed(folders[1:]) if folder in self._schemas), "")
         suffix = format_of(name)
         # An editor's backup of a table, such as list.csv~, is a table too.
