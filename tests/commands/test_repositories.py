@@ -215,8 +215,8 @@ def test_outside_of_any_repository_nothing_can_be_made_anew(tmp_path: Path):
     ("spoil", "code"),
     [
         (lambda lines: [lines[0].replace(b'"number":1', b'"number":7'), lines[1]], "log-chain"),
-        (lambda lines: [lines[0], lines[1][:-20]], "log-cut"),
-        (lambda lines: [lines[0], b"{}\n"], "log-line"),
+        (lambda lines: [lines[0], lines[1][:-20]], "log-chain"),
+        (lambda lines: [lines[0], b"{}\n"], "log-chain"),
     ],
     ids=["changed", "truncated", "replaced"],
 )

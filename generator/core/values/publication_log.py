@@ -13,7 +13,6 @@ from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, timedelta, timezone
 from enum import StrEnum
 from itertools import pairwise
-from typing import NamedTuple
 
 from generator.core.values.log_signatures import NAME as SIGNATURES
 from generator.core.values.shown_records import ShownChanges
@@ -120,40 +119,29 @@ def logged_erasures(lines: Iterable[bytes]) -> frozenset[str]:
     return frozenset(match[1].decode() for match in map(_ERASURE_ENTRY.match, lines) if match)
 
 
-class LogError(NamedTuple):
-    """A fault in a log: its line (counted from 1) and its finding code."""
-
-    line: int
-    code: str
-
-
 def read_log(
     content: bytes, reader: Callable[[bytes, int, int], LogEntry | None] | None = None
-) -> tuple[list[LogEntry], list[LogError]]:
-    """Return the entries of a log and everything that is wrong with it.
+) -> tuple[list[LogEntry], list[int]]:
+    """Return the entries of a log and the numbers of its faulty lines, counted from 1.
 
     An unreadable or non-canonical line gives a fault and no entry; the chain is followed across it. Numbers
     and digests prove the order, so a wrong time is never a fault: see ``turned_back``. ``reader``
     stands in for ``read_line``.
     """
     entries: list[LogEntry] = []
-    faults: list[LogError] = []
+    faults: list[int] = []
     if content and not content.endswith(b"\n"):
-        faults.append(LogError(content.count(b"\n") + 1, "log-cut"))
+        faults.append(content.count(b"\n") + 1)
     before = START
     start = 0
     position = 0
     while (end := content.find(b"\n", start)) >= 0:
         entry = (reader or read_line)(content, start, end)
         position = position + 1
-        if entry is None:
-            faults.append(LogError(position, "log-line"))
-        else:
+        if entry is not None:
             entries.append(entry)
-            if entry.before != before:
-                faults.append(LogError(position, "log-chain"))
-            if entry.number != position:
-                faults.append(LogError(position, "log-number"))
+        if entry is None or entry.before != before or entry.number != position:
+            faults.append(position)
         before = hashlib.sha256(memoryview(content)[start:end]).hexdigest()
         start = end + 1
     return entries, faults

@@ -301,7 +301,7 @@ def _find_cell(
         return refused("attach-no-column", item=location.item.title)
     if before is None:
         if not path.is_file() or path.is_symlink():
-            return refused("attach-no-table" if location.key else "attach-unregistered")
+            return refused("attach-broken-table" if location.key else "attach-unregistered")
         read = read_bytes(str(path), display_path)
         if isinstance(read, Finding):
             return replace(outcome, findings=(read,)), None

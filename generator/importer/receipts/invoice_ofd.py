@@ -12,7 +12,7 @@ from generator.read.formats.invoices.invoice import Invoice, by_number
 from generator.read.formats.invoices.invoice_text import PlacedText, invoices_on_page
 from generator.read.formats.office.xml_parts import parse_xml
 from generator.read.formats.office.zip_reader import UnpackError, ZipMembers
-from generator.read.formats.text_piece import TOO_LARGE, ReadingLimits
+from generator.read.formats.text_piece import ReadingLimits
 
 # An element's name, its attributes and the pieces of its text.
 _Element = tuple[str, dict[str, str], list[str]]
@@ -23,12 +23,10 @@ def invoices_of_ofd(content: bytes) -> tuple[Invoice, ...]:
     try:
         pages = _pages(ZipMembers(content, ReadingLimits(unpacked_bytes=SIZE_LIMIT)))
         invoices = by_number(invoice for texts in pages for invoice in invoices_on_page(texts, ()))
-    except (UnpackError, LookupError, ValueError, OverflowError) as problem:
-        if isinstance(problem, UnpackError) and problem.reason == TOO_LARGE:
-            raise FindingError("invoice-xml-large", form="OFD", limit=SIZE_LIMIT // 1_000_000) from None
+    except (UnpackError, LookupError, ValueError, OverflowError):
         raise FindingError("invoice-xml-broken", form="OFD") from None
     if not invoices:
-        raise FindingError("invoice-xml-foreign", form="OFD")
+        raise FindingError("invoice-xml-broken", form="OFD")
     return invoices
 
 

@@ -35,10 +35,10 @@ def is_xml(name: str, content: bytes) -> bool:
 def invoice_of_xml(content: bytes) -> Invoice:
     """Return the invoice in ``content``; raises FindingError. Its signature is not verified."""
     if len(content) > SIZE_LIMIT:
-        raise FindingError("invoice-xml-large", form="XML", limit=SIZE_LIMIT // 1_000_000)
+        raise FindingError("invoice-xml-broken", form="XML")
     text = decode_or_none(content) or ""
     if "<!DOCTYPE" in text:
-        raise FindingError("invoice-xml-dtd")
+        raise FindingError("invoice-xml-broken", form="XML")
     path = [""]
     chunks = list[str]()
     values = dict[str, list[str]]()
@@ -65,7 +65,7 @@ def invoice_of_xml(content: bytes) -> Invoice:
         number for number in (first("InvoiceNumber"), first("EIid")) if re.fullmatch("[0-9]{20}", number)
     ]
     if len(values.get("EInvoice", ())) != 1 or not numbers:
-        raise FindingError("invoice-xml-foreign", form="XML")
+        raise FindingError("invoice-xml-broken", form="XML")
     total, net, tax = (
         amount_in(first(name)) for name in ("TotalTax-includedAmount", "TotalAmWithoutTax", "TotalTaxAm")
     )

@@ -27,7 +27,6 @@ from generator.importer.receipts.receipt_changes import key_of, row_words
 from generator.importer.staging.table_csv import parse_table_rows
 from generator.read.formats.invoices.invoice import Invoice
 from generator.read.formats.invoices.invoice_text import amount_in, day_in
-from generator.read.formats.ocr.reader import reads_codes
 from generator.read.registers.invoice_file import Invoices
 from generator.read.registers.party_file import EntryKey, fit_lines, read_party_lines
 
@@ -69,13 +68,7 @@ def invoice_files(files: Sequence[UploadedFile]) -> tuple[list[UploadedFile], li
     kept = []
     for file in read:
         if not file.invoices:
-            if file.has_code:
-                code = "invoice-other-code"
-            elif reads_codes():
-                code = "invoice-unread"
-            else:
-                code = "invoice-no-reader"
-            findings.append(Finding.of(code, Place(file.shown_name)))
+            findings.append(Finding.of("invoice-unread", Place(file.shown_name)))
         elif any(invoice.is_red for invoice in file.invoices):
             findings.append(Finding.of("invoice-red", Place(file.shown_name)))
         else:

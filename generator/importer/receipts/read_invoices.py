@@ -22,7 +22,6 @@ class UploadedFile:
     caption: str
     bars: tuple[Bar, ...] = ()  # the rectangles that are blacked out before the file is stored
     invoices: tuple[Invoice, ...] | None = None  # those in the original; None until it has been read
-    has_code: bool = False  # it shows a QR code
     is_converted: bool = False  # it was made from the uploaded file, and needs no excerpt
     excerpt_of: str = ""  # for an excerpt, the format of the original that it replaces
     is_asked: bool = False  # the original names a private person, so the clerk must confirm the excerpt
@@ -48,11 +47,11 @@ def with_invoices(files: Sequence[UploadedFile]) -> tuple[list[UploadedFile], li
             if file.invoices is not None:
                 shown.append(file)
                 continue
-            invoices, has_code, form = read_receipt(file.name, file.content)
+            invoices, form = read_receipt(file.name, file.content)
             if form:
                 hidden += ((file, invoice, form) for invoice in invoices)
             else:
-                shown.append(replace(file, invoices=invoices, has_code=has_code))
+                shown.append(replace(file, invoices=invoices))
         except FindingError as problem:
             findings.append(Finding.of(problem.code, Place(file.shown_name), **problem.facts))
     for file, invoice, form in hidden:

@@ -19,19 +19,20 @@ from generator.read.formats.text_piece import Piece
 from generator.read.registers.invoice_file import invoice_content
 
 
-def read_receipt(name: str, content: bytes) -> tuple[tuple[Invoice, ...], bool, str]:
-    """Return a file's invoices, whether it has a QR code, and its format if it is not to be shown, or "".
+def read_receipt(name: str, content: bytes) -> tuple[tuple[Invoice, ...], str]:
+    """Return a file's invoices, and its format if it is not to be shown, or "".
 
     Raises FindingError.
     """
     if is_xml(name, content):
-        return (invoice_of_xml(content),), False, "XML"
+        return (invoice_of_xml(content),), "XML"
     if len(content) > FILE_LIMIT:
         raise FindingError("attach-too-large", limit=FILE_LIMIT // 1_000_000)
     if content.startswith(b"PK") and name.lower().endswith(".zip"):
-        raise FindingError("invoice-packed")
+        # An archive may begin with an uncompressed PDF, and would then pass for that PDF.
+        raise FindingError("attach-type")
     if name.lower().endswith(".ofd") and not content.startswith(b"%PDF"):
-        return invoices_of_ofd(content), False, "OFD"
+        return invoices_of_ofd(content), "OFD"
     if (form := form_of(content)) == PDF:
         from generator.privacy.extractors.pdf_text import placed_pages
         from generator.privacy.redact.clean_pdf import PAGE_LIMIT
@@ -45,7 +46,7 @@ def read_receipt(name: str, content: bytes) -> tuple[tuple[Invoice, ...], bool, 
     if leads_to_original and not invoices:
         raise FindingError("invoice-download-code")
     is_hidden = leads_to_original or _needs_excerpt(content, [as_seen(texts) for texts, _ in pages], invoices)
-    return invoices, bool(codes), form if is_hidden else ""
+    return invoices, form if is_hidden else ""
 
 
 def is_of_person(invoice: Invoice) -> bool:

@@ -44,7 +44,7 @@ def flattened(content: bytes, copy: bytes, *, most_bytes: int) -> bytes | None:
     writer = PdfWriter()
     for number, page in enumerate(pages, start=1):
         if page.lacks_mark or page.lacks_font:
-            raise ReceiptRejectedError("attach-mark" if page.lacks_mark else "attach-font", page=number)
+            raise ReceiptRejectedError("attach-mark", page=number)
         _add_page(writer, page)
     return _written(writer)
 

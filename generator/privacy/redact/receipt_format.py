@@ -24,8 +24,6 @@ class ReceiptRejectedError(FindingError):
 def form_of(content: bytes) -> str:
     """Return JPEG, PNG, GIF, WebP or PDF; raises ReceiptRejectedError for anything else."""
     head = content[:_HEAD]
-    if not content:
-        raise ReceiptRejectedError("attach-empty")
     if head.startswith(b"\xff\xd8\xff"):
         return _JPEG
     if head.startswith(b"\x89PNG\r\n\x1a\n"):
@@ -38,6 +36,4 @@ def form_of(content: bytes) -> str:
         return PDF
     if head[4:8] == b"ftyp" and head[8:12] in _HEIF_BRANDS:
         raise ReceiptRejectedError("attach-heic")
-    if b"<svg" in head.lower().replace(b"\0", b""):
-        raise ReceiptRejectedError("attach-svg")
     raise ReceiptRejectedError("attach-type")

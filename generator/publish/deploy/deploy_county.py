@@ -85,7 +85,7 @@ from generator.publish.storage.village_trees import TREES, trees_of
 from generator.read.registers.receipt_store import ERASED
 
 # Findings that a new copy of the pages repairs.
-_DAMAGE = frozenset({"site-file-changed", "site-file-missing", "site-file-extra", "site-part-changed"})
+_DAMAGE = frozenset({"site-file-changed", "site-file-missing", "site-file-extra"})
 _UNNAMED = N_(
     "The private repository cannot be read: "
     "the site needs its lists or receipts, but CUNWU_PRIVATE is not set. Set it and run again"

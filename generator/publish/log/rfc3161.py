@@ -39,11 +39,10 @@ class Timestamp(NamedTuple):
 
 
 class TimestampVerdict(NamedTuple):
-    """Whether a token is valid for a text; ``is_foreign`` means that only the authority is wrong."""
+    """Whether a token is valid for a text, and the reason if it is not."""
 
     holds: bool
     problem: str = ""
-    is_foreign: bool = False
 
 
 def query_for(content: bytes) -> bytes:
@@ -101,7 +100,7 @@ def verify_timestamp(token: bytes, content: bytes, authority: Path) -> Timestamp
     problem = translate_message(
         next((problem for words, problem in _CAUSES if words in output), N_("Timestamp not valid"))
     )
-    return TimestampVerdict(False, problem, "certificate verify error" in output)
+    return TimestampVerdict(False, problem)
 
 
 def _output(result: subprocess.CompletedProcess[bytes]) -> str:

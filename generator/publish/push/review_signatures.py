@@ -98,8 +98,7 @@ def _check_reviewed_merge(
 ) -> Iterator[Finding]:
     for path in sorted(changed):
         if folders_without_permission(reviewer.places, [permissions.place_of(path) or "."]):
-            placeholders = {"commit": commit.short, "reviewer": reviewer.role}
-            yield Finding.of("sign-off-outside", Place(path), **placeholders)
+            yield Finding.of("sign-off-missing", Place(path), commit=commit.short)
             return
     merged = [commits_by_id[name] for name in _merged_ids(repository, commit) if name in commits_by_id]
     signers = (
@@ -110,8 +109,7 @@ def _check_reviewed_merge(
     # Refuse if the reviewer signed or prepared any of the work, or if nobody else is known to have prepared
     # it.
     if reviewer.name in names or plain_role(reviewer.role) in roles or (not merged and not roles):
-        code = "sign-off-own" if merged or roles else "sign-off-missing"
-        yield Finding.of(code, Place(sorted(changed)[0]), commit=commit.short)
+        yield Finding.of("sign-off-missing", Place(sorted(changed)[0]), commit=commit.short)
 
 
 def _reviewer(repository: Repository, commit: Commit, permissions: Permissions) -> Person | None:

@@ -115,7 +115,7 @@ def check_tree(
     manifest_path = tree.metadata.part
     manifest = part_at(tree.files / manifest_path)
     if manifest is None or manifest.root != root:
-        return ReleaseProblems((Finding.of("site-part-changed", Place(manifest_path)),))
+        return ReleaseProblems((Finding.of("site-file-changed", Place(manifest_path)),))
     # If the village's previous files passed the same privacy rules, scan only the files that differ.
     scanned = _NO_FILES
     if rules_digest and former and former.metadata.rules_digest == rules_digest:

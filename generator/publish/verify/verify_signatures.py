@@ -109,9 +109,7 @@ def verify_timestamps(
             continue
         verdict = verify_timestamp(token, entry.line(), authority)
         timestamp = read_timestamp(token)
-        if verdict.is_foreign:
-            yield Finding.of("log-stamp-unknown", Place(path), number=entry.number)
-        elif timestamp is None or not verdict.holds:
+        if timestamp is None or not verdict.holds:
             yield Finding.of("log-stamp-broken", Place(path), number=entry.number, problem=verdict.problem)
         else:
             stamped = timestamp.moment.strftime("%Y-%m-%d %H:%M:%S UTC")

@@ -79,7 +79,7 @@ def verify_site(
                 top_findings.extend(findings)
             else:
                 village_findings.extend(findings)
-    yield from (Finding.of("site-part-changed", Place(part)) for part in parts.changed)
+    yield from (Finding.of("site-file-changed", Place(part)) for part in parts.changed)
     yield from (*top_findings, *village_findings)
     yield from (Finding.of("site-file-extra", Place(path)) for path in parts.extra)
 
@@ -163,8 +163,8 @@ def verify_log(
         yield Finding.of("log-missing", Place(display_path))
         return
     entries, faults = read_log(content, read_long_line)
-    for fault in faults:
-        yield Finding.of(fault.code, Place(display_path, fault.line))
+    for line in faults:
+        yield Finding.of("log-chain", Place(display_path, line))
     earlier = turned_back(entries)
     if earlier:
         yield Finding.of("log-time", Place(display_path, earlier[0]), count=len(earlier))
@@ -174,7 +174,7 @@ def verify_log(
         logged = {"as_of": entries[-1].as_of.isoformat(), "engine": entries[-1].engine}
         for name, value in logged.items():
             if facts.get(name, value) != value:
-                yield Finding.of("log-facts", Place(display_path, entries[-1].number, name))
+                yield Finding.of("site-not-logged", Place(display_path, entries[-1].number, name))
 
 
 def verify_growth(older: bytes, newer: bytes, display_path: str = LOG) -> Iterator[Finding]:
@@ -239,7 +239,7 @@ def verify_head(entries: Sequence[LogEntry], head: str, display_path: str = LOG)
     """
     digits = head.lower().replace("-", "").replace(" ", "")
     if len(digits) < 8 or not any(entry.digest.startswith(digits) for entry in entries):
-        yield Finding.of("log-head-unknown", Place(display_path))
+        yield Finding.of("log-not-grown", Place(display_path))
 
 
 def verify_versions(
@@ -270,7 +270,7 @@ def verify_versions(
                 yield Finding.of("history-rewritten", Place(path), number=entry.number)
 
 
-def verify_corrections(read: Read, entries: Sequence[LogEntry], display_path: str = LOG) -> Iterator[Finding]:
+def verify_corrections(read: Read, entries: Sequence[LogEntry]) -> Iterator[Finding]:
     """Yield a finding for each replaced public version that the site does not list as corrected.
 
     ``read`` returns the site's files; ``entries`` are its log.
@@ -284,9 +284,8 @@ def verify_corrections(read: Read, entries: Sequence[LogEntry], display_path: st
     # The villages' folders in the site.
     homes = [part.rpartition("/")[0] for part in sorted(manifest.parts)]
     lists = [content for home in homes if (content := read(f"{home}/{REPLACED_VERSIONS}")) is not None]
-    if not lists:
-        if not any(_COMMIT.search(read(f"{home}/{_PAGE}") or b"") for home in homes):
-            yield Finding.of("corrections-denied", Place(display_path), count=len(replaced))
+    # An older site has no such lists, and names commits on its corrections pages instead.
+    if not lists and any(_COMMIT.search(read(f"{home}/{_PAGE}") or b"") for home in homes):
         return
     disclosed = {
         (version["record"], version["sha256"])

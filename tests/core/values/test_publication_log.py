@@ -44,8 +44,8 @@ def log_of(states: list[dict[str, str]]) -> bytes:
 THREE = log_of([{"a.csv": "1" * 64}, {"a.csv": "2" * 64, "乙.csv": "3" * 64}, {"乙.csv": "3" * 64}])
 
 
-def faults(content: bytes) -> list[tuple[int, str]]:
-    return [(fault.line, fault.code) for fault in read_log(content)[1]]
+def faults(content: bytes) -> list[int]:
+    return read_log(content)[1]
 
 
 @given(STATES)
@@ -119,7 +119,7 @@ def test_a_line_that_no_publication_writes_is_none(field: str, value: object):
     kept = json.loads(THREE.split(b"\n")[0]) | {field: value}
     line = json.dumps(kept, ensure_ascii=False, separators=(",", ":")).encode() + b"\n"
 
-    assert faults(line) == [(1, "log-line")]
+    assert faults(line) == [1]
 
 
 def test_a_copy_that_was_cut_in_a_line_is_the_beginning_of_none():
@@ -139,12 +139,12 @@ def test_one_byte_that_is_flipped_is_seen(position: int, flip: int):
 def test_a_line_that_is_dropped_moved_doubled_or_cut_is_seen():
     first, second, third = (line + b"\n" for line in THREE.split(b"\n")[:3])
 
-    assert faults(second + third) == [(1, "log-chain"), (1, "log-number"), (2, "log-number")]
-    assert faults(first + third) == [(2, "log-chain"), (2, "log-number")]
-    assert (2, "log-chain") in faults(first + third + second)
-    assert (3, "log-chain") in faults(first + second + second + third)
-    assert faults(first + second + third[:-5]) == [(3, "log-cut")]
-    assert faults(first + b"\n" + second) == [(2, "log-line"), (3, "log-chain"), (3, "log-number")]
+    assert faults(second + third) == [1, 2]
+    assert faults(first + third) == [2]
+    assert 2 in faults(first + third + second)
+    assert 3 in faults(first + second + second + third)
+    assert faults(first + second + third[:-5]) == [3]
+    assert faults(first + b"\n" + second) == [2, 3]
 
 
 def test_a_file_whose_name_is_not_utf_8_stands_in_the_log_and_the_log_is():
@@ -160,7 +160,7 @@ def test_nothing_rides_along_in_a_line():
     lines = THREE.split(b"\n")
     lines[2] = lines[2][:-1] + b',"note":"x"}'
 
-    assert faults(b"\n".join(lines)) == [(3, "log-line")]
+    assert faults(b"\n".join(lines)) == [3]
 
 
 def log_at(*moments: datetime) -> bytes:

@@ -168,13 +168,13 @@ class Case:
 def cases() -> Iterator[Case]:
     rng = random.Random(3)
     yield Case("attach-too-large", photograph() + bytes(FILE_LIMIT))
-    yield Case("attach-pixels", bomb(9_500, 9_500), "a.png")
+    yield Case("attach-too-large", bomb(9_500, 9_500), "a.png")
     yield Case("attach-damaged", photograph()[:300])
     yield Case("attach-damaged", paper()[:200], "a.pdf")
     yield Case("attach-encrypted", paper(password="12"), "a.pdf")
     yield Case("attach-pages", paper(pages=21), "a.pdf")
     yield Case("attach-heic", HEIC, "IMG_1.HEIC")
-    yield Case("attach-svg", SVG, "a.svg")
+    yield Case("attach-type", SVG, "a.svg")
     yield Case("attach-type", b"PK\x03\x04 a workbook", "a.xlsx")
     for caption in (
         "",
@@ -188,7 +188,7 @@ def cases() -> Iterator[Case]:
     yield Case("attach-row", photograph(), key="4")
     yield Case("attach-no-column", photograph(), item="notice", stem="2026-02-20", key="1")
     yield Case("attach-no-column", photograph(), item="finance_summary", stem="2025Q4", key="1")
-    yield Case("attach-no-table", photograph(), stem="2026-03")
+    yield Case("attach-broken-table", photograph(), stem="2026-03")
     yield Case("attach-unregistered", photograph(), stem="2026-03", key="")
     yield Case("attach-refused", photograph(), item="subsidy", stem="2025Q4--elderly", key="")
     yield Case("attach-refused", photograph(), item="subsidy", stem="2025Q4--elderly", key="1")
@@ -230,7 +230,7 @@ def test_an_empty_file_is_refused(tmp_path: Path):
         as_of=AS_OF,
     )
 
-    assert codes(outcome) == ["attach-empty"]
+    assert codes(outcome) == ["attach-type"]
 
 
 def test_the_content_decides_the_format_whatever_the_ending(tmp_path: Path):

@@ -12,7 +12,6 @@ import pytest
 from PIL import Image
 from pypdf import PdfReader, PdfWriter
 
-from generator.importer.receipts import propose_rows
 from generator.importer.receipts.invoice_xml import text_pdf
 from generator.importer.receipts.propose_rows import PayingRow, invoice_files, propose
 from generator.importer.receipts.read_invoices import UploadedFile
@@ -32,7 +31,7 @@ from tests.support.invoices import (
     older_runs,
 )
 from tests.support.privacy import generators
-from tests.support.receipts import LEDGER, county_with_store, paper, photograph, saved, scan
+from tests.support.receipts import LEDGER, county_with_store, paper, saved, scan
 
 pytestmark = pytest.mark.slow
 
@@ -119,18 +118,18 @@ def test_sources_that_disagree_leave_the_amount_unknown():
 
 BAD = [
     ("a_xml", invoice_xml()[:-20], "invoice-xml-broken"),
-    ("a_xml", b"<Invoice><ID>7</ID></Invoice>", "invoice-xml-foreign"),
-    ("a_xml", invoice_xml() + b" " * 2_000_000, "invoice-xml-large"),
-    ("a_xml", b'<!DOCTYPE a [<!ENTITY b "c">]><EInvoice>&b;</EInvoice>', "invoice-xml-dtd"),
+    ("a_xml", b"<Invoice><ID>7</ID></Invoice>", "invoice-xml-broken"),
+    ("a_xml", invoice_xml() + b" " * 2_000_000, "invoice-xml-broken"),
+    ("a_xml", b'<!DOCTYPE a [<!ENTITY b "c">]><EInvoice>&b;</EInvoice>', "invoice-xml-broken"),
     ("a_xml", invoice_xml(blue="N"), "invoice-red"),
     ("a_pdf", invoice_pdf(total="-320.50"), "invoice-red"),
-    ("a_zip", b"PK\x03\x04", "invoice-packed"),
+    ("a_zip", b"PK\x03\x04", "attach-type"),
     ("a_ofd", ofd(older_runs())[:-40], "invoice-xml-broken"),
     ("a_ofd", ofd(older_runs(), steps="g 3"), "invoice-xml-broken"),
-    ("a_ofd", ofd(older_runs(below=" " * 2_000_000)), "invoice-xml-large"),
-    ("a_ofd", ofd(older_runs()[3:]), "invoice-xml-foreign"),
+    ("a_ofd", ofd(older_runs(below=" " * 2_000_000)), "invoice-xml-broken"),
+    ("a_ofd", ofd(older_runs()[3:]), "invoice-xml-broken"),
     ("a_png", code_picture(LINK), "invoice-download-code"),
-    ("a_png", code_picture("扫码付款"), "invoice-other-code"),
+    ("a_png", code_picture("扫码付款"), "invoice-unread"),
     ("a_pdf", paper(), "invoice-unread"),
 ]
 
@@ -139,12 +138,6 @@ BAD = [
 @pytest.mark.usefixtures("system_tools")
 def test_a_bad_file_gets_one_sentence(name: str, content: bytes, code: str):
     assert read(**{name: content}) == ([], [code])
-
-
-def test_a_machine_that_reads_no_codes_says_so(monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.setattr(propose_rows, "reads_codes", lambda: False)
-
-    assert read(a_jpg=photograph()) == ([], ["invoice-no-reader"])
 
 
 def payment(

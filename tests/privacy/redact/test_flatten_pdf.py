@@ -188,7 +188,7 @@ except ReceiptRejectedError as problem:
 """
 
 
-@pytest.mark.parametrize(("mark", "outcome"), [(SEAL, b"attach-font"), ("", b"%PDF")])
+@pytest.mark.parametrize(("mark", "outcome"), [(SEAL, b"attach-mark"), ("", b"%PDF")])
 def test_a_machine_without_fonts_publishes_no_page_without_its_words(mark: str, outcome: bytes):
     output = subprocess.check_output([sys.executable, "-c", WITHOUT_FONTS], input=pdf(CHINESE, mark))
 

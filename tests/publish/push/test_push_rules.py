@@ -313,7 +313,7 @@ def test_nobody_signs_off_their_own(strict: Repo, keys: dict[str, Path]):
     proposed(strict, role="青石村监督委员会")
     signed(strict, keys["shenhe"], "merge", "--quiet", "--no-ff", "--message", "审核通过", "mine")
 
-    assert [code for code, _file in codes(strict, "qingshi", start)] == ["sign-off-own"]
+    assert [code for code, _file in codes(strict, "qingshi", start)] == ["sign-off-missing"]
 
 
 def test_one_key_does_not_sign_twice(strict: Repo, keys: dict[str, Path]):
@@ -325,7 +325,7 @@ def test_one_key_does_not_sign_twice(strict: Repo, keys: dict[str, Path]):
     strict.git("checkout", "--quiet", "main")
     signed(strict, keys["shenhe"], "merge", "--quiet", "--no-ff", "--message", "审核通过", "mine")
 
-    assert [code for code, _file in codes(strict, "qingshi", start)] == ["sign-off-own"]
+    assert [code for code, _file in codes(strict, "qingshi", start)] == ["sign-off-missing"]
 
 
 def test_a_reviewer_signs_off_no_other_village(strict: Repo, keys: dict[str, Path]):
@@ -333,7 +333,7 @@ def test_a_reviewer_signs_off_no_other_village(strict: Repo, keys: dict[str, Pat
     proposed(strict, THEIRS, "竹园村报账员")
     signed(strict, keys["shenhe"], "merge", "--quiet", "--no-ff", "--message", "审核通过", "mine")
 
-    assert codes(strict, "zhen", start) == [("sign-off-outside", THEIRS)]
+    assert codes(strict, "zhen", start) == [("sign-off-missing", THEIRS)]
 
 
 def test_a_key_of_somebody_who_is_no_reviewer_signs_nothing_off(strict: Repo, keys: dict[str, Path]):

@@ -163,7 +163,7 @@ def test_one_flipped_byte_in_any_kind_of_file_is_named(copy: Path, pattern: str)
 
 
 @pytest.mark.parametrize(
-    ("path", "code"), [("manifest.json", "site-no-manifest"), ("xi/manifest.json", "site-part-changed")]
+    ("path", "code"), [("manifest.json", "site-no-manifest"), ("xi/manifest.json", "site-file-changed")]
 )
 def test_one_flipped_byte_in_a_manifest_is_named(copy: Path, path: str, code: str):
     flip(copy / "www" / "current" / path)

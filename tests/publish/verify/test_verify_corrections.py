@@ -73,6 +73,4 @@ def test_an_older_site_may_name_commits_and_not_say_that_nothing_was_changed():
     with_version = site(page="版本 <code>0a1b2c3</code>", knows_list=False)
 
     assert codes(with_version, CHANGED) == []
-    assert codes(site(page="暂无更正", knows_list=False), CHANGED) == [
-        ("disclosure-log.jsonl", "corrections-denied")
-    ]
+    assert codes(site(page="暂无更正", knows_list=False), CHANGED) == [(RECORD, "correction-missing")]

@@ -250,7 +250,7 @@ def test_a_stamp_by_an_authority_that_was_not_given_is_reported_as_unknown(
     other = Authority(tmp_path / "other")
 
     assert codes(verify_timestamps([entry], stamps_of(authority, entry).get, other.ca)) == [
-        "log-stamp-unknown"
+        "log-stamp-broken"
     ]
 
 

@@ -118,7 +118,7 @@ def test_a_part_that_was_made_anew_for_a_changed_page_does_not_fit_the_whole():
     files = site() | {PAGE: b"<h2>0"}
     files["qingshi/manifest.json"] = manifest_of(File(p, files[p]) for p in (PAGE, SHEET)).content()
 
-    assert verify_findings(files) == [("qingshi/manifest.json", "site-part-changed")]
+    assert verify_findings(files) == [("qingshi/manifest.json", "site-file-changed")]
 
 
 @pytest.mark.parametrize("content", [None, b"", b"{}"])
@@ -161,14 +161,14 @@ def test_a_log_that_contradicts_the_manifest_is_reported_by_field(field: str):
 
     assert list(verify_log(log, "a" * 64, facts=facts)) == []
     findings = list(verify_log(log, "a" * 64, facts=facts | {field: "2026-11-02"}))
-    assert [(f.place.line, f.place.column, f.code) for f in findings] == [(1, field, "log-facts")]
+    assert [(f.place.line, f.place.column, f.code) for f in findings] == [(1, field, "site-not-logged")]
 
 
 def test_faults_of_the_log_are_reported_at_their_lines():
     log = log_of({RECORD: "1" * 64}, {RECORD: "2" * 64})
     second = log[log.index(b"\n") + 1 :]
 
-    assert [(f.place.line, f.code) for f in verify_log(second, None)] == [(1, "log-chain"), (1, "log-number")]
+    assert [(f.place.line, f.code) for f in verify_log(second, None)] == [(1, "log-chain")]
 
 
 def test_a_log_that_was_begun_anew_is_not_the_older_one_grown():
@@ -185,8 +185,8 @@ def test_the_head_on_a_poster_is_found_by_its_first_digits():
     assert list(verify_head(entries, head)) == []
     assert list(verify_head(entries, head[:12].upper())) == []
     assert list(verify_head(entries, f"{head[:4]}-{head[4:8]}-{head[8:12]}-{head[12:16]}")) == []
-    assert [f.code for f in verify_head(entries, head[:7])] == ["log-head-unknown"]
-    assert [f.code for f in verify_head(entries, "0" * 12)] == ["log-head-unknown"]
+    assert [f.code for f in verify_head(entries, head[:7])] == ["log-not-grown"]
+    assert [f.code for f in verify_head(entries, "0" * 12)] == ["log-not-grown"]
 
 
 def history(*contents: bytes) -> Callable[[str, str], bool]:

@@ -178,7 +178,7 @@ def test_a_linked_pdf_that_cannot_be_cleaned_is_refused(county: Path, verb: str)
     done = cunwu(verb, "--root", county, "--workers", "1")
 
     assert done.returncode == 3
-    assert re.search("decision.pdf：.*图章画不出来", done.stderr)
+    assert re.search("decision.pdf：.*图章或字体画不出来", done.stderr)
     assert not (county / "site/decision.pdf").exists()
 
 

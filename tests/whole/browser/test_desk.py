@@ -159,7 +159,7 @@ def test_invoices_are_uploaded_proposed_and_confirmed(browser: Browser, address:
     watched.press(page.get_by_role("button", name="找出各是哪一笔"))
 
     watched.screen("proposed")
-    assert "坏的.xml：这个 XML 不完整或损坏了" in page.get_by_role("alert").inner_text()
+    assert "坏的.xml：从这个 XML 文件里读不出发票" in page.get_by_role("alert").inner_text()
     assert [select.input_value() for select in page.locator("select").all()] == ["003", ""]
     page.locator("select").last.select_option("005")
     page.get_by_label("我已看过").check()

@@ -88,23 +88,13 @@ PERMISSIONS: dict[str, Wording] = {
         example="finance/2026-01.csv | commit=d8d621c",
     ),
     "sign-off-missing": Wording(
-        N_("Commit {commit} changed published records without a second person's signed review"),
+        N_(
+            "Commit {commit} changed published records without the signed review of a second person who is responsible for them"
+        ),
         N_(
             "Submit the change through the desk, so that the village's reviewer can approve it with their own key. New villages and changes to villages must be pushed by an administrator listed under keepers"
         ),
         example="finance/2026-01.csv | commit=9998865",
-    ),
-    "sign-off-own": Wording(
-        N_("Commit {commit} was prepared and reviewed by the same person"),
-        N_("The preparer and the reviewer cannot be the same person; ask another reviewer to approve"),
-        example="finance/2026-01.csv | commit=5948ee2",
-    ),
-    "sign-off-outside": Wording(
-        N_(
-            "{reviewer}, the reviewer of commit {commit}, is not responsible for this village or organisation"
-        ),
-        N_("Ask the responsible reviewer to approve it; the list is in site_config/people.yaml"),
-        example="content/qingxi/zhuyuan/finance/2026-01.csv | commit=0c376f1 | reviewer=青石村监督委员会",
     ),
     "merge-changed": Wording(
         N_("Merge {commit} changed or dropped content that neither side had changed"),

@@ -43,20 +43,10 @@ RECEIPTS: dict[str, Wording] = {
 }
 
 ATTACHING: dict[str, Wording] = {
-    "attach-empty": Wording(
-        N_("This file is empty"),
-        N_("Check that you chose the right file, or take the photo again"),
-        example="a.jpg",
-    ),
     "attach-too-large": Wording(
-        N_("This file is larger than {limit} MB; it was not accepted"),
+        N_("This file is larger than {limit} MB or has more than 89 million pixels; it was not accepted"),
         N_("Take the photo at your phone's normal quality, or export a smaller PDF"),
         example="a.jpg | limit=32",
-    ),
-    "attach-pixels": Wording(
-        N_("This image was rejected because it has more than 89 million pixels"),
-        N_("Take the photo again at normal quality"),
-        example="a.png",
     ),
     "attach-damaged": Wording(
         N_("This file is damaged and cannot be opened"),
@@ -75,18 +65,12 @@ ATTACHING: dict[str, Wording] = {
     ),
     "attach-mark": Wording(
         N_(
-            "This PDF was rejected because an annotation or stamp on page {page} cannot be rendered, which would expose the content beneath it"
+            "This PDF must be converted to images for publication, but an annotation, stamp or font on page {page} cannot be rendered"
         ),
-        N_("Open it, print it to a new PDF or take a screenshot, and attach that"),
-        example="a.pdf | page=1",
-    ),
-    "attach-font": Wording(
         N_(
-            "This PDF has a seal or a redaction, so it must be converted to images for publication, but a font used on page {page} is not installed on this computer"
+            "Open it and attach a screenshot. If this happens often, ask the administrator to install a Chinese font (fonts-noto-cjk)"
         ),
-        N_("Attach a screenshot, or ask the administrator to install a Chinese font (fonts-noto-cjk)"),
         example="a.pdf | page=1",
-        at_desk=N_("Take a screenshot and attach that"),
     ),
     "attach-heic": Wording(
         N_("This is a HEIC photo, which many phones and computers cannot show"),
@@ -95,14 +79,11 @@ ATTACHING: dict[str, Wording] = {
         ),
         example="IMG_1.HEIC",
     ),
-    "attach-svg": Wording(
-        N_("This is an SVG image, which is not accepted because it can contain scripts"),
-        N_("Take a screenshot and save it as PNG or JPEG"),
-        example="a.svg",
-    ),
     "attach-type": Wording(
-        N_("The type of this file is not recognised"),
-        N_("Only photos (JPEG, PNG, WebP, GIF) and PDF are accepted; save Word or Excel files as PDF"),
+        N_("This file is empty, or is not a photo or a PDF"),
+        N_(
+            "Only photos (JPEG, PNG, WebP, GIF) and PDF are accepted. Unpack an archive first, and save any other file as PDF or take a screenshot of it"
+        ),
         example="a.xlsx",
     ),
     "attach-caption": Wording(
@@ -138,15 +119,12 @@ ATTACHING: dict[str, Wording] = {
         at_desk=N_("Attach it to the whole period; to attach it to a row, tell the county"),
         example="notice/2026-02-20.csv | item=通知公告",
     ),
-    "attach-no-table": Wording(
-        N_("There is no such table yet"),
-        N_("First import or fill in the table for this period, then attach receipts"),
-        example="finance/2026-03.csv",
-    ),
     "attach-broken-table": Wording(
-        N_("This table cannot be read"),
-        N_("First run cunwu check and fix the errors, then attach receipts"),
-        at_desk=N_("First fix the errors marked in red under “Check”, then attach receipts"),
+        N_("This table does not exist yet, or cannot be read"),
+        N_("First import the table or fix the errors that cunwu check reports, then attach receipts"),
+        at_desk=N_(
+            "First fill in the table and fix the errors marked in red under “Check”, then attach receipts"
+        ),
         example="finance/2026-02.csv",
     ),
     "attach-unregistered": Wording(
@@ -175,30 +153,10 @@ ATTACHING: dict[str, Wording] = {
         N_("Attach each receipt to its own row, or combine several into one PDF"),
         example="publications.csv 第 2 行「票据」 | count=70",
     ),
-    "invoice-xml-large": Wording(
-        N_("This {form} is larger than {limit} MB, so it cannot be an invoice and was not read"),
-        N_("Download this invoice again"),
-        example="a.xml | form=XML | limit=2",
-    ),
-    "invoice-xml-dtd": Wording(
-        N_("This XML file was not read because it contains a DTD, which invoices never have"),
-        N_("Download this invoice again"),
-        example="a.xml",
-    ),
     "invoice-xml-broken": Wording(
-        N_("This {form} is incomplete or damaged"),
-        N_("Download this invoice again"),
+        N_("No invoice could be read from this {form} file"),
+        N_("Download the invoice again, or use its PDF or a photograph"),
         example="a.ofd | form=OFD",
-    ),
-    "invoice-xml-foreign": Wording(
-        N_("No invoice was found in this {form} file"),
-        N_("Use the invoice's PDF or a photograph"),
-        example="a.xml | form=XML",
-    ),
-    "invoice-packed": Wording(
-        N_("Archives are not accepted"),
-        N_("Unpack the archive, then choose the invoices inside"),
-        example="a.zip",
     ),
     "invoice-download-code": Wording(
         N_("The QR code in this file is a download link, so anyone who scans it can see the whole invoice"),
@@ -226,21 +184,11 @@ ATTACHING: dict[str, Wording] = {
         ),
         example="a.pdf",
     ),
-    "invoice-other-code": Wording(
-        N_("The QR code in this file is not an invoice QR code"),
-        N_("If it is another kind of receipt, select the payment first, then attach the file to it"),
-        example="a.jpg",
-    ),
     "invoice-unread": Wording(
-        N_("No invoice QR code or text was found"),
+        N_("No invoice could be read from this file's text or QR code"),
         N_(
-            "Photograph the QR code clearly; if it is another kind of receipt, select the payment first, then attach the file to it"
+            "Use the invoice's PDF or XML. To attach a photo or another kind of receipt, select the payment first"
         ),
-        example="a.jpg",
-    ),
-    "invoice-no-reader": Wording(
-        N_("No invoice text was found, and this computer cannot read QR codes"),
-        N_("Use the invoice's PDF or XML, or select the payment first, then attach this file to it"),
         example="a.jpg",
     ),
     "invoice-in-doubt": Wording(

@@ -19,11 +19,6 @@ VERIFICATION: dict[str, Wording] = {
         N_("Make sure that you gave the site's top-level folder or the URL of its home page"),
         example="manifest.json",
     ),
-    "site-part-changed": Wording(
-        N_("The manifest for this part of the site does not match the main manifest"),
-        _REBUILD,
-        example="qingshi/manifest.json",
-    ),
     "site-file-missing": Wording(
         N_("This file is listed in the manifest but is missing from the site"),
         _REBUILD,
@@ -41,7 +36,9 @@ VERIFICATION: dict[str, Wording] = {
     ),
     "site-not-logged": Wording(
         N_("The latest log entry does not match this site"),
-        N_("Either the site or the log is out of date; use a site and a log from the same publication"),
+        N_(
+            "Either the site or the log is out of date or was modified; use a site and a log from the same publication"
+        ),
         example="disclosure-log.jsonl 第 1 行",
     ),
     "list-over": Wording(
@@ -78,15 +75,6 @@ VERIFICATION: dict[str, Wording] = {
         ),
         example="qingshi/shown.json | count=1",
     ),
-    "corrections-denied": Wording(
-        N_(
-            "The log shows that the site replaced or withdrew {count} of its published versions without listing a correction"
-        ),
-        N_(
-            "Build again with cunwu build, then publish; if the site is not yours, ask its publisher to explain"
-        ),
-        example="disclosure-log.jsonl | count=1",
-    ),
     "record-loose": Wording(
         N_("This file is not as it was committed, so if it were published, it could not be verified later"),
         N_(
@@ -113,24 +101,10 @@ VERIFICATION: dict[str, Wording] = {
         N_("Publishing with cunwu publish writes the log automatically"),
         example="disclosure-log.jsonl",
     ),
-    "log-cut": Wording(N_("The last line is incomplete; the log has been truncated"), _ASK),
-    "log-line": Wording(N_("This line is not a valid log entry; it has been modified"), _ASK),
     "log-chain": Wording(
-        N_("This entry does not link to the previous one, which has been changed, deleted or moved"),
+        N_("The log is broken at this line: an entry was changed, cut short, deleted, inserted or moved"),
         _ASK,
         example="disclosure-log.jsonl 第 1 行",
-    ),
-    "log-number": Wording(
-        N_("The sequence numbers are not consecutive: entries were deleted or inserted"),
-        _ASK,
-        example="disclosure-log.jsonl 第 1 行",
-    ),
-    "log-facts": Wording(
-        N_(
-            "What this entry records does not match the site's manifest (as_of is the reference date, and engine is the program version)"
-        ),
-        N_("Either the site or the log has been modified; use a site and a log from the same publication"),
-        example="disclosure-log.jsonl 第 1 行「as_of」",
     ),
     "log-time": Wording(
         N_("Log entries with an earlier time than the previous entry: {count}"),
@@ -141,7 +115,9 @@ VERIFICATION: dict[str, Wording] = {
         example="count=1",
     ),
     "log-not-grown": Wording(
-        N_("The current log does not continue the old one: earlier entries were rewritten"),
+        N_(
+            "The log does not continue the old copy or checksum that you gave: it was rewritten, or that belongs to another county"
+        ),
         _ASK,
         example="disclosure-log.jsonl 第 1 行",
     ),
@@ -150,13 +126,6 @@ VERIFICATION: dict[str, Wording] = {
         N_("Run git pull; if entries are still missing, ask the administrator to commit and push the log"),
         NOTICE,
         example="disclosure-log.jsonl | count=1",
-    ),
-    "log-head-unknown": Wording(
-        N_(
-            "This checksum is not in the log: either the log was rewritten after the poster was printed, or the checksum belongs to another county"
-        ),
-        _ASK,
-        example="disclosure-log.jsonl",
     ),
     # Signatures and timestamps of the log
     "log-signature-line": Wording(
@@ -201,15 +170,6 @@ VERIFICATION: dict[str, Wording] = {
         N_("The timestamp of log entry {number} is not valid: {problem}"),
         _ASK,
         example="disclosure-log.tsr/000002.tsr | number=2 | problem=内容与时间戳不符，盖时间戳后被改动过",
-    ),
-    "log-stamp-unknown": Wording(
-        N_(
-            "The timestamp of log entry {number} was not issued by an authority that the given certificate trusts"
-        ),
-        N_(
-            "Check that --tsa-ca gives that authority's root certificate; if it does, this timestamp does not count"
-        ),
-        example="disclosure-log.tsr/000001.tsr | number=1",
     ),
     "log-stamp-late": Wording(
         N_("The time in log entry {number} differs from its timestamp ({stamped}) by more than a day"),
