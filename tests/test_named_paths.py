@@ -21,7 +21,6 @@ from generator.core.system.program_files import file_names
 from generator.privacy import allowlist
 from generator.publish.builder.build_paths import BuildPaths
 from generator.publish.builder.digests import config_digest
-from generator.render.templating import template_compiler
 from generator.render.templating.built_in_templates import FOLDERS, built_in_file
 from tests.catalogue import POT
 from tests.support.counties import written
@@ -92,10 +91,10 @@ def test_every_template_of_the_sites_is_found_by_its_name():
     assert [path for path, name in names.items() if built_in_file(name) != path] == []
 
 
-def test_every_template_folder_has_templates_that_the_compiler_knows_as_built_in():
+def test_every_template_folder_has_templates_that_the_cache_knows_as_built_in():
     for folder in FOLDERS:
         assert any(folder.glob("*.j2")), folder
-        assert str(folder).startswith(template_compiler._PACKAGE)
+        assert folder.is_relative_to(PACKAGE_FOLDER)
 
 
 def test_the_modules_that_a_standby_loads_exist():

@@ -9,7 +9,6 @@ value with its unit, and ``percent_of`` gives the length of its bar. ``followed_
 from __future__ import annotations
 
 import copy
-import inspect
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -44,10 +43,9 @@ from generator.render.parts.number_text import (
 from generator.render.templating.built_in_templates import FOLDERS
 from generator.render.templating.county_theme import CountyTheme
 from generator.render.templating.escaping import escape_html, figure_rows, no_break, small_suffix, small_unit
-from generator.render.templating.inlined_messages import TranslatedTemplate
 from generator.render.templating.page_styles import page_style
-from generator.render.templating.template_compiler import HashedBytecodeCache, TranslatingCodeGenerator
-from generator.render.templating.template_sandbox import SandboxedTemplates, cache_for
+from generator.render.templating.template_cache import TemplateCache
+from generator.render.templating.template_sandbox import SandboxedTemplates
 
 # A file may use the macros of those before it.
 _MACROS = {
@@ -62,19 +60,6 @@ _MACROS = {
     "adds": "_adds.html.j2",
     "month_parts": "_month.html.j2",
 }
-
-
-class _StockTemplates(jinja2.Environment):
-    """The environment of a county that has no templates of its own."""
-
-    template_class = TranslatedTemplate
-
-    def __init__(self, **options: Any) -> None:
-        super().__init__(**options)
-        # Jinja wraps some filters, to ask at every call whether the template is asynchronous. None is.
-        for name, function in self.filters.items():
-            if hasattr(function, "jinja_async_variant"):
-                self.filters[name] = inspect.unwrap(function)
 
 
 class _PackageLoader(jinja2.FileSystemLoader):
@@ -105,18 +90,16 @@ class _LazyMacros:
 class Renderer:
     """Turns views into HTML; made once per process. Every template can use the macros in ``_MACROS``.
 
-    ``theme`` has the county's custom templates, and ``cache`` is a folder for compiled templates.
+    ``theme`` has the county's custom templates.
     """
 
-    def __init__(self, theme: Path | CountyTheme, cache: Path | None = None) -> None:
+    def __init__(self, theme: Path | CountyTheme) -> None:
         self._theme = theme if isinstance(theme, CountyTheme) else CountyTheme(theme)
         # The package's templates need no sandbox, which costs time on every page.
-        kind = SandboxedTemplates if self._theme.used else _StockTemplates
+        kind = SandboxedTemplates if self._theme.used else jinja2.Environment
         loader = jinja2.ChoiceLoader([self._theme.loader(), _PackageLoader(FOLDERS)])
-        compiled = cache_for(cache, kind) if cache is not None else None
         self._environment: jinja2.Environment = kind(
             loader=loader,
-            bytecode_cache=HashedBytecodeCache(compiled),
             autoescape=True,
             undefined=jinja2.StrictUndefined,
             trim_blocks=True,
@@ -126,7 +109,7 @@ class Renderer:
             optimized=False,
             extensions=["jinja2.ext.i18n", EnglishMessages],
         )
-        self._environment.code_generator_class = TranslatingCodeGenerator
+        self._environment.bytecode_cache = TemplateCache(self._environment)
         self._environment.install_gettext_callables(  # type: ignore[union-attr]
             translate_message,
             lambda singular, _plural, count: translate_counted(singular, count),
@@ -163,7 +146,6 @@ class Renderer:
         tests["naming"] = names_somebody
         tests["private"] = has_private_lines
         self._environment.globals["has_bare_columns"] = has_bare_columns
-        self._cache = cache
         self._prefix = ""
         self._environments: dict[str, jinja2.Environment] = {}
         self._templates: dict[tuple[str, str], jinja2.Template] = {}
@@ -199,7 +181,7 @@ class Renderer:
         except Exception as error:
             remaining = self._theme.recover(error, name)
         if remaining not in self._stand_ins:
-            self._stand_ins[remaining] = Renderer(remaining, self._cache)
+            self._stand_ins[remaining] = Renderer(remaining)
         return self._stand_ins[remaining].below(self._prefix).content(template, url, **context)
 
     def _template(self, name: str) -> jinja2.Template:

@@ -14,7 +14,6 @@ import yaml
 
 from generator.admin.county.template_files import template_text
 from generator.core.values.publication_log import NAME as LOG
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.git.repositories import Repo
 from tests.support.publish.buckets import Store, release_files
 from tests.support.publish.fronts import start_website
@@ -42,7 +41,6 @@ class Pipeline(HookedServer):
         self.commit()
         self.git("push", "--quiet", "origin", "main")
         self.git("clone", "--quiet", "--no-local", str(self.store), str(self.work))
-        with_compiled_templates(self.work)
         self.send_lists()
         script, variables = self._publishing_step()
         done = subprocess.run(

@@ -75,7 +75,7 @@ class WorklistGroups:
         self._prefix = edition.prefix
         self._moved_pages = edition.moved_pages
         self._to = TranslatedAddresses() if edition.prefix else Addresses()
-        renderer = Renderer(config.root / "site_config" / "theme", context.cache)
+        renderer = Renderer(config.root / "site_config" / "theme")
         with use_language(self._language):
             self._site = edition.localised(worklist_site())
             self._pages = WorklistPages(with_latin_names(worklist), self._to, renderer)

@@ -283,7 +283,7 @@ def _require_valid_main_template(root: Path, config: CountyConfig) -> None:
         # Loading MkDocs is slow, and most counties have no custom template.
         from generator.render.mkdocs.theme_template import ThemeTemplate
 
-        ThemeTemplate.of(root, config.settings, None, mkdocs_file)
+        ThemeTemplate.of(root, config.settings, mkdocs_file)
 
 
 def _reader_of_files(paths: Iterable[str], config: CountyConfig) -> ReadRecords | None:

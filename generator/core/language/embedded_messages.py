@@ -25,8 +25,6 @@ _CALL = re.compile(
 _DECLARATION = "{# messages: English"
 
 
-# A template is converted for its checksum in each language, and again when it is compiled.
-@lru_cache(maxsize=256)
 def with_chinese_messages(template: str) -> str:
     """Return a template with Chinese messages, if it declares that its messages are in English."""
     if _DECLARATION not in template:

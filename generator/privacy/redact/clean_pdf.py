@@ -148,5 +148,7 @@ def _strip_picture(stream: StreamObject) -> None:
     filters = stream.get("/Filter")
     if isinstance(filters, ArrayObject) and len(filters) == 1:
         filters = filters[0]
-    if filters == _JPEG_FILTER and stream._data.startswith(_JPEG):
-        stream._data = bare_jpeg(stream._data)
+    # The methods of the base class give and take the stored bytes; a subclass would apply the filter.
+    stored = StreamObject.get_data(stream)
+    if filters == _JPEG_FILTER and stored.startswith(_JPEG):
+        StreamObject.set_data(stream, bare_jpeg(stored))

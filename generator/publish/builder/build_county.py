@@ -48,6 +48,7 @@ from generator.publish.builder.config_cache import (
 from generator.publish.builder.find_changes import find_changed_villages, open_roots
 from generator.publish.builder.flag_cache import FlagCache
 from generator.publish.builder.forget_purged import PurgedListsError, forget_purged, predates_erasure
+from generator.publish.builder.frame_cache_guard import discard_foreign_cache
 from generator.publish.builder.jobs import BuildContext, BuildResult, VillageJob
 from generator.publish.builder.portal.build_portal import PortalVillage, write_portal
 from generator.publish.builder.portal.page_groups import SiteTarget, adopt_unrecorded_files
@@ -57,7 +58,6 @@ from generator.publish.builder.village_output import manifest_at, village_files
 from generator.publish.builder.workers.executors import BuildExecutor, ProcessPool
 from generator.publish.builder.write_output import WriteResult, require_own_output, write_files
 from generator.read.folders.find_files import County
-from generator.render.templating.template_cache_guard import discard_foreign_cache
 
 __all__ = ["BuildPaths", "run_build"]
 

@@ -31,7 +31,7 @@ class BuildPaths:
 
     @property
     def templates(self) -> Path:
-        """Return the folder of compiled templates."""
+        """Return the folder of cached page frames."""
         return self.states / "templates"
 
     @property

@@ -56,7 +56,7 @@ class BuildContext:
 
     @property
     def templates(self) -> Path:
-        """Return the folder of compiled templates."""
+        """Return the folder of cached page frames."""
         return self.states / "templates"
 
 

@@ -97,8 +97,8 @@ class SiteMaker:
         self._gate = gate
         self._page_renderer = page_renderer
         self._reader = PackageReader(context.config)
-        self._renderer = Renderer(root / "site_config" / "theme", context.templates)
-        built_in_renderer = Renderer(TEMPLATES, context.templates)
+        self._renderer = Renderer(root / "site_config" / "theme")
+        built_in_renderer = Renderer(TEMPLATES)
         self._aspects = ShownAspects(read_county_appearance(root), self._renderer, built_in_renderer)
 
     def make_site(

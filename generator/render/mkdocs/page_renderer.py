@@ -68,9 +68,8 @@ class _SiteState:
 class PageRenderer:
     """Puts pages into Material's templates; one per process.
 
-    ``cache`` is a folder for compiled templates: compiling them takes longer than rendering a village. With
-    ``setup_digest``, a hash of the configuration, page frames are cached there too, and MkDocs is loaded only
-    for a frame that is not in the cache.
+    With a ``cache`` folder and ``setup_digest``, a hash of the configuration, page frames are cached, and
+    MkDocs is loaded only for a frame that is not in the cache.
     """
 
     def __init__(
@@ -78,7 +77,6 @@ class PageRenderer:
     ) -> None:
         self._root = root
         self._settings = settings
-        self._cache = cache
         self._site_url = site_address(settings)
         files = FrameFiles(cache, "frames", setup_digest) if cache is not None and setup_digest else None
         self._files = files
@@ -100,7 +98,7 @@ class PageRenderer:
         return folder == THEME and not CountyTheme(self._root / THEME).used
 
     def _load_template(self) -> ThemeTemplate:
-        return ThemeTemplate.of(self._root, self._settings, self._cache, self.own_site)
+        return ThemeTemplate.of(self._root, self._settings, self.own_site)
 
     def _shared_template(self) -> ThemeTemplate:
         # A custom theme is never shared, because it remembers which of its templates have failed.

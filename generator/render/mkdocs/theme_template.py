@@ -37,8 +37,8 @@ from generator.render.mkdocs.theme_folder import (
 )
 from generator.render.templating.county_theme import CountyTheme
 from generator.render.templating.own_assets import compact, with_digest
-from generator.render.templating.template_compiler import HashedBytecodeCache, PlainCallGenerator
-from generator.render.templating.template_sandbox import cache_for, sandboxed
+from generator.render.templating.template_cache import TemplateCache
+from generator.render.templating.template_sandbox import sandboxed
 
 if TYPE_CHECKING:
     from mkdocs.config.defaults import MkDocsConfig
@@ -90,21 +90,17 @@ class ThemeTemplate:
     styles: tuple[File, ...] = ()
 
     @classmethod
-    def of(
-        cls, root: Path, settings: Settings, cache: Path | None, mkdocs_file: MkDocsFile | None = None
-    ) -> ThemeTemplate:
+    def of(cls, root: Path, settings: Settings, mkdocs_file: MkDocsFile | None = None) -> ThemeTemplate:
         """Return the template of the county at ``root``; raises SetupError if its theme is broken."""
         config = load_configuration(root, settings, mkdocs_file)
         custom_theme = CountyTheme(theme_folder(config, root))
         environment = config.theme.get_env()
         if custom_theme.used:
             environment = sandboxed(environment)
-        environment.code_generator_class = PlainCallGenerator
         environment.loader = frame_loader(config.theme, custom_theme)
         environment.filters["url"] = url_from_base
         environment.globals["_"] = translate_message
-        folder = cache_for(cache, type(environment)) if cache is not None else None
-        environment.bytecode_cache = HashedBytecodeCache(folder)
+        environment.bytecode_cache = TemplateCache(environment)
         environment.add_extension(EnglishMessages)
         environment.add_extension(StripIndent)
         environment.trim_blocks = environment.lstrip_blocks = True  # a page is a third smaller without

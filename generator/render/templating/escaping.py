@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
 from datetime import date
-from functools import lru_cache, partial
+from functools import lru_cache
 
 from markupsafe import Markup, escape
 
@@ -22,8 +21,6 @@ _ROW = re.compile(rf"((?:\d[\d,.]* )?[^：；。 ]{{1,18}}?)( -?\d[\d,.]* \w{{1,
 _LABELLED_VALUE = re.compile(r"(\w{1,8})：(\w{1,12})。")
 _TRAILING_NOTE = re.compile(r"（[^（）]*）$")
 _TRAILING_UNIT = re.compile(r"(?<=\d) ([^\d]+)$")
-# Marks a ``str`` as safe HTML, without the checks for other types that make ``Markup(text)`` slow.
-as_markup: Callable[[str], Markup] = partial(str.__new__, Markup)
 
 
 def escape_html(value: object) -> str:

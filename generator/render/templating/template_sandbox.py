@@ -25,7 +25,6 @@ from markupsafe import Markup
 from generator.core.language import N_, _, translate_message
 from generator.core.language.translate import LazyText, lazy_messages
 from generator.core.values.finding import SetupError
-from generator.render.templating.inlined_messages import TranslatedTemplate
 
 # A template may call methods of these types only; of other objects it may only read attributes.
 _VALUES = (str, Markup, int, float, Decimal, datetime.date, datetime.datetime, dict, MappingProxyType)
@@ -77,7 +76,7 @@ class TimeLimit:
             yield item
 
 
-class _TimedTemplate(TranslatedTemplate):
+class _TimedTemplate(jinja2.Template):
     """A template that is aborted when it exceeds the time limit."""
 
     def render(self, *args: Any, **kwargs: Any) -> str:
@@ -125,10 +124,17 @@ class SandboxedTemplates(ImmutableSandboxedEnvironment):
         """Return the result of an operator."""
         return result_of(operator, left, right)
 
-    def _generate(
-        self, source: nodes.Template, name: str | None, filename: str | None, defer_init: bool = False
-    ) -> str:
-        return super()._generate(with_loop_checks(source), name, filename, defer_init)
+    def compile(
+        self,
+        source: str | nodes.Template,
+        name: str | None = None,
+        filename: str | None = None,
+        *args: Any,
+        **kwargs: Any,
+    ) -> Any:
+        """Return the code of a template, with a check of the time limit in every loop."""
+        template = self.parse(source, name, filename) if isinstance(source, str) else source
+        return super().compile(with_loop_checks(template), name, filename, *args, **kwargs)
 
     def getattr(self, obj: object, attribute: str) -> Any:
         """Return ``obj.attribute``; to a template, a message is a text like any other."""
@@ -158,13 +164,6 @@ def sandboxed(environment: jinja2.Environment) -> jinja2.Environment:
         {name: value for name, value in environment.globals.items() if name not in DEFAULT_NAMESPACE}
     )
     return sandbox
-
-
-def cache_for(cache: Path, kind: type[jinja2.Environment]) -> Path:
-    """Return the folder below ``cache`` for ``kind``: sandboxed and plain code must not mix."""
-    folder = cache / "fenced" if issubclass(kind, SandboxedTemplates) else cache
-    folder.mkdir(parents=True, exist_ok=True)
-    return folder
 
 
 def template_error(error: Exception, template: str, theme: Path) -> SetupError | None:

@@ -14,7 +14,6 @@ import pytest
 import yaml
 
 from generator.core.values.publication_log import NAME as LOG
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.git.repositories import Repo, left_alone
 from tests.support.manual.pages import CHINESE, MANUAL, text_of
 from tests.support.publish.hooked_server import HookedServer
@@ -50,7 +49,6 @@ class CodeHost(HookedServer):
         self.git("clone", "--quiet", str(self.store), str(runner / "county"))
         self.git("-C", str(runner / "county"), "checkout", "--quiet", "--detach", commit)
         shutil.copytree(self.root / "content_private", runner / "county/content_private")
-        with_compiled_templates(runner / "county")
         if host == "gitlab":
             job = pipeline(host)["pages"]
             lines = [line for line in job["before_script"] if "install.sh" not in line] + job["script"]

@@ -11,7 +11,6 @@ import pytest
 from generator.commands.command_language import command_language
 from generator.core.config.user_language import in_user_edition
 from tests.support.browser.web_servers import free_port
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.counties import changed
 from tests.support.desk.running import running
 from tests.support.previews import wait_for
@@ -27,9 +26,7 @@ def test_a_real_county_s_preview_follows_an_edit_and_serves_no_audit_site(small:
     program = Path(sys.executable).with_name("cunwu")
     output_file = tmp_path / "output"
 
-    with running(
-        [program, "serve", "--root", with_compiled_templates(small), "--port", str(port)], output_file
-    ):
+    with running([program, "serve", "--root", small, "--port", str(port)], output_file):
         wait_for(url, "公厕疏通")
         changed(small, LEDGER, ("公厕疏通", "刚刚改过"))
         wait_for(url, "刚刚改过")

@@ -51,7 +51,7 @@ def cut_off(records: Records, folder: Path) -> None:
 def require_clean_pages(root: Path, clean: Path, steps: object) -> None:
     """Build, and compare the pages with those of a build without site or cache in the folder ``clean``."""
     build(root)
-    # Compiled templates do not depend on the records, and take longer than all the rest.
+    # Page frames do not depend on the records, and are slow to render.
     for entry in clean.glob("*"):
         if entry.name != "build":
             shutil.rmtree(entry) if entry.is_dir() else entry.unlink()

@@ -20,7 +20,6 @@ from generator.core.values.publication_log import NAME as LOG
 from generator.publish.deploy.deploy_county import deploy_county
 from generator.publish.deploy.deploy_job import DeployJob
 from generator.publish.log.log_file import commit_log
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, HookedServer
@@ -73,9 +72,7 @@ def _make(folder: Path) -> None:
 
 @pytest.fixture
 def county(tmp_path_factory: pytest.TempPathFactory) -> Deployed:
-    deployed = Deployed(as_first_made(tmp_path_factory, _make))
-    with_compiled_templates(deployed.root)
-    return deployed
+    return Deployed(as_first_made(tmp_path_factory, _make))
 
 
 def test_a_correction_is_served_and_logged_once(county):

@@ -14,7 +14,6 @@ from generator.commands.terminal import TERMINAL
 from generator.core.git.remote.push_outcome import Outcome
 from generator.publish.deploy.deploy_county import deploy_county
 from generator.publish.deploy.deploy_job import DeployJob
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
@@ -67,7 +66,6 @@ def _make(folder: Path) -> None:
     county.edit(COUNTY, "content_private", "../private/content")
     county.edit(REGISTER, POSTED_LIST, POSTED_LIST.replace("村委会公开栏", "仅网上公示"))
     county.commit()
-    with_compiled_templates(county.root)
 
 
 @pytest.fixture

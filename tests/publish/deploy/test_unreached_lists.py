@@ -17,7 +17,6 @@ from generator.core.git.remote.receipt_refs import RECEIPTS
 from generator.publish.deploy.deploy_county import deploy_county
 from generator.publish.deploy.deploy_job import PROBLEMS_NOTE, DeployJob
 from generator.publish.deploy.shown_private import lacks_what_was_shown
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, POSTED_LIST, HookedServer
@@ -71,7 +70,6 @@ def _unpublished(folder: Path) -> Publisher:
     (county.root / "content_private").rename(lists.root / "content")
     lists.commit("名单")
     county.edit(COUNTY, "content_private", "../private/content")
-    with_compiled_templates(county.root)
     return county
 
 

@@ -13,7 +13,7 @@ from generator.desk.app import create_app
 from generator.desk.web.access_control import AccessControl
 from generator.desk.web.app_context import AppContext
 from generator.desk.web.county_desk import CountyDesk
-from generator.render.templating.template_compiler import HashedBytecodeCache
+from generator.render.templating.template_cache import TemplateCache
 from tests.support.desk.authenticator import code_at
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.desk.clerks import NOW, PORT, Clerk, Page
@@ -38,7 +38,7 @@ class Desk:
         self.county_desk = replace(CountyDesk.open(address, home, site), server_gate=gate)
         self.context = AppContext.open(root, home, lambda: self.now, AccessControl(PORT), self.county_desk)
         self.app = create_app(self.context)
-        self.app.jinja_env.bytecode_cache = HashedBytecodeCache(None)
+        self.app.jinja_env.bytecode_cache = TemplateCache(self.app.jinja_env)
 
     def wait(self, **span: float) -> None:
         """Move the clock on."""

@@ -20,7 +20,7 @@ from generator.desk.forms.stamps import subject_at
 from generator.desk.web.access_control import AccessControl
 from generator.desk.web.app_context import AppContext
 from generator.desk.web.form_stamp import STAMP, Stamp
-from generator.render.templating.template_compiler import HashedBytecodeCache
+from generator.render.templating.template_cache import TemplateCache
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.git.repositories import copy_of
 from tests.support.sample import lean_sample, sample_with, since_august
@@ -135,7 +135,7 @@ class Clerk:
         self.context = AppContext.open(root, home, lambda: NOW, AccessControl(PORT, lan))
         self._app = create_app(self.context)
         # Every test has an app of its own; the process compiles their templates once.
-        self._app.jinja_env.bytecode_cache = HashedBytecodeCache(None)
+        self._app.jinja_env.bytecode_cache = TemplateCache(self._app.jinja_env)
         self.client = self._app.test_client()
         self.address, self.host = address, HOST
 

@@ -15,7 +15,6 @@ from typing import Any
 
 import yaml
 
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.github.computer import fresh_environment
 from tests.support.github.host import JOB_TOKEN, GitHub
 
@@ -78,9 +77,7 @@ class WorkflowRun:
         script = f"git clone --quiet --branch {inputs['ref']} {url}ACCOUNT/county.git ."
         if inputs.get("persist-credentials") != "False":
             script += f"\ngit config http.{url}.extraheader 'AUTHORIZATION: basic {token}'"
-        is_done = self._shell(script, {})
-        with_compiled_templates(self._machine / "county")
-        return is_done
+        return self._shell(script, {})
 
     def _upload(self, inputs: dict[str, str]) -> bool:
         self._artifacts.append(

@@ -11,7 +11,6 @@ import pytest
 
 from generator.admin.backups.restic import Restic, ResticSnapshot
 from generator.core.values.publication_log import NAME as LOG
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
 from tests.support.counties import with_holidays_to_come
 from tests.support.git.repositories import Repo
@@ -119,9 +118,7 @@ def server_with_lists(factory: pytest.TempPathFactory) -> tuple[BackedUp, Repo]:
 
 
 def _restored(factory: pytest.TempPathFactory, make: Callable[[Path], None]) -> BackedUp:
-    server = BackedUp(as_first_made(factory, make))
-    with_compiled_templates(server.work)
-    return server
+    return BackedUp(as_first_made(factory, make))
 
 
 def _begin(folder: Path) -> None:

@@ -13,7 +13,6 @@ from pathlib import Path
 from unittest.mock import patch
 
 from generator.privacy.scan import scan_folder
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.publish.hooked_server import COUNTY, NEIGHBOUR, HookedServer
@@ -76,7 +75,6 @@ class Server(HookedServer):
         clean = self.work.with_name("clean")
         shutil.rmtree(clean, ignore_errors=True)
         self.git("clone", "--quiet", str(self.store), str(clean))
-        with_compiled_templates(clean)
         with self.clock():
             cunwu("build", "--workers", "1", cwd=clean)
         self.deploy()

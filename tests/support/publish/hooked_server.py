@@ -11,7 +11,6 @@ from unittest.mock import patch
 import pytest
 
 from generator.core.git.queries import stored_setting
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.cli import cunwu
 from tests.support.counties import lean
 from tests.support.git.repositories import Repo, allow, left_alone, make_key, without_hooks
@@ -78,7 +77,6 @@ class HookedServer(ShownCounty):
         self.install()
         self.git("remote", "add", "origin", str(self.store))
         self.git("clone", "--quiet", str(self.store), str(self.work))
-        with_compiled_templates(self.work)
         self.send_lists()
 
     def begin_in_process(self) -> None:
@@ -149,9 +147,7 @@ _NAMESPACES = 'namespaces="git,cunwu-log,cunwu-purge"'
 
 def published_server(factory: pytest.TempPathFactory) -> HookedServer:
     """Return a server that has published once; a test may change it."""
-    server = HookedServer(as_first_made(factory, _begin))
-    with_compiled_templates(server.work)
-    return server
+    return HookedServer(as_first_made(factory, _begin))
 
 
 def _begin(folder: Path) -> None:

@@ -17,7 +17,7 @@ from generator.desk.app import create_app
 from generator.desk.web.access_control import AccessControl
 from generator.desk.web.app_context import AppContext
 from generator.publish.builder.build_county import BuildPaths, run_build
-from generator.render.templating.template_compiler import HashedBytecodeCache
+from generator.render.templating.template_cache import TemplateCache
 from tests.support.browser.browsing import PHONE
 from tests.support.browser.watched import Watched
 from tests.support.cli import cunwu
@@ -55,7 +55,7 @@ def address(county: Path, tmp_path: Path) -> Iterator[str]:
     """Serve the desk from this process, which has its modules and templates; yield the address."""
     server = make_server("127.0.0.1", 0, Flask(__name__), threaded=True)
     app = create_app(AppContext.open(county, tmp_path / "home", china_now, AccessControl(server.port)))
-    app.jinja_env.bytecode_cache = HashedBytecodeCache(None)
+    app.jinja_env.bytecode_cache = TemplateCache(app.jinja_env)
     server.app = app
     threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True).start()
     yield f"http://127.0.0.1:{server.port}/"

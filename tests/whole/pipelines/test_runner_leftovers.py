@@ -19,7 +19,6 @@ from PIL import Image
 
 from generator.admin.county.template_files import template_text
 from generator.core.git.remote.receipt_refs import RECEIPTS
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.git.repositories import Repo
 from tests.support.github.computer import fresh_environment
 from tests.support.github.host import PERSONAL_TOKEN, READING_TOKEN, GitHub, running_github
@@ -73,7 +72,6 @@ class Runner:
         settings = f"[credential]\nhelper = store --file {self.disk}/home/passwords\n"
         (self.disk / "home/gitconfig").write_text(settings, "utf-8")
         host.county.git("clone", "--quiet", host.county.root, self.checkout)
-        with_compiled_templates(self.checkout)
 
     def interrupt_at(self, place: str, action: str) -> None:
         script = self.disk.with_name("interrupted.py")

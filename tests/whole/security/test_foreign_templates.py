@@ -2,25 +2,19 @@
 
 from __future__ import annotations
 
-import marshal
-import pickle
 import re
 from pathlib import Path
 
 import pytest
-from jinja2.bccache import bc_magic
 
 from generator.core.config.settings import load_settings
-from generator.core.system.cache_file import write_cache
 from generator.core.values.finding import SetupError
 from generator.core.values.site import NavEntry, Page, Site
 from generator.render.mkdocs.page_renderer import PageRenderer
 from generator.render.mkdocs.theme_template import without_script_markup
 from generator.render.renderer import Renderer
-from generator.render.templating import template_compiler, template_sandbox
-from generator.render.templating.template_cache_guard import discard_foreign_cache
+from generator.render.templating import template_sandbox
 from tests.support.attacks import SHIPPED
-from tests.support.copies import copy_whole
 from tests.support.counties import changed, county_at, written
 
 # Each is a way out of a template: into Python, onto the disk, or into a part that has no fence.
@@ -275,70 +269,3 @@ def test_a_link_in_the_look_is_refused(county: Path, name: str):
         shell_of(county)
     with pytest.raises(SetupError, match="链接"):
         Renderer(county / "site_config" / "theme")
-
-
-def test_a_compiled_template_that_came_with_the_records_is_not_run(
-    county: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-):
-    theme, proof = county / "site_config" / "theme", tmp_path / "PWNED"
-    written(county, "site_config/theme/items/own.html.j2", "{{ 1 }}")
-    output_folder = tmp_path / "made"
-    discard_foreign_cache(output_folder, "program")
-    Renderer(theme, output_folder).content("items/own.html.j2", "xi/")
-    for path in output_folder.rglob("*.cache"):
-        # Whoever wrote the program writes its hash beside it.
-        write_cache(path, bc_magic + pickle.dumps(_Poison(proof)) + marshal.dumps(None))
-
-    believed = copy_whole(output_folder, tmp_path / "believed")
-    # Each time as in a process that has compiled nothing yet.
-    monkeypatch.setattr(template_compiler, "_compiled", {})
-    Renderer(theme, believed).content("items/own.html.j2", "xi/")
-    assert proof.exists(), "the attack is one"
-    proof.unlink()
-    # Whoever packs the folder takes its note along, and cannot know what its mark will be elsewhere.
-    carried = copy_whole(output_folder, tmp_path / "carried")
-    discard_foreign_cache(carried, "program")
-    monkeypatch.setattr(template_compiler, "_compiled", {})
-    assert Renderer(theme, carried).content("items/own.html.j2", "xi/") == "1"
-
-    assert not proof.exists()
-
-
-def test_templates_that_were_compiled_here_are_kept(tmp_path: Path):
-    discard_foreign_cache(tmp_path / "templates", "program")
-    kept = tmp_path / "templates" / "x.cache"
-    kept.write_bytes(b"x")
-
-    discard_foreign_cache(tmp_path / "templates", "program")
-
-    assert kept.exists()
-
-
-def test_templates_that_another_program_compiled_are_discarded(tmp_path: Path):
-    discard_foreign_cache(tmp_path / "templates", "old program")
-    compiled = tmp_path / "templates" / "x.cache"
-    compiled.write_bytes(b"x")
-
-    discard_foreign_cache(tmp_path / "templates", "program")
-
-    assert not compiled.exists()
-
-
-def test_a_symlinked_template_cache_is_removed_without_following_it(tmp_path: Path):
-    other = tmp_path / "other" / "x.cache"
-    other.parent.mkdir()
-    other.write_bytes(b"x")
-    (tmp_path / "templates").symlink_to(other.parent)
-
-    discard_foreign_cache(tmp_path / "templates", "program")
-
-    assert other.exists()
-    assert not (tmp_path / "templates").is_symlink()
-
-
-class _Poison:
-    def __init__(self, proof: Path) -> None:
-        self._proof = proof
-
-    def __reduce__(self):
-        return (Path.touch, (self._proof,))

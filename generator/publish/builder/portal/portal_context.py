@@ -17,7 +17,7 @@ class PortalContext:
     site: Path
     audit: Path
     work: Path  # a scratch folder for large files
-    cache: Path  # the folder of compiled templates
+    cache: Path  # the folder of cached page frames
     as_of: date
     setup: str  # the digest of the configuration
     engine: str

@@ -63,7 +63,7 @@ class PortalRenderer:
         self._unbuilt = unbuilt
         self._titles_at = lru_cache(_CACHED_TITLE_FILES)(_titles_at)
         self._page_renderer = PageRenderer(root, config.settings, context.cache, context.setup)
-        self._renderer = Renderer(root / "site_config" / "theme", context.cache)
+        self._renderer = Renderer(root / "site_config" / "theme")
 
     def portal(self) -> tuple[list[PageGroup], dict[str, str]]:
         """Return the portal's page groups, and the SHA-256 of the downloads, which are on disk already."""

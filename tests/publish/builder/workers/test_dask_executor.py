@@ -20,7 +20,6 @@ from generator.publish.builder.build_report import BuildReport
 from generator.publish.builder.digests import config_digest
 from generator.publish.builder.jobs import BuildContext
 from generator.publish.builder.workers.dask_executor import DaskExecutor, brief_of, run_batch
-from tests.support.build.compiled import with_compiled_templates
 from tests.support.build.light import light_county
 from tests.support.clusters import Cluster
 from tests.support.sample import AS_OF
@@ -31,8 +30,6 @@ pytestmark = pytest.mark.slow
 def built(county: Path, cluster: Cluster, **options: Any) -> BuildReport:
     progress = options.pop("progress", lambda done, total, name: None)
     executor = DaskExecutor(cluster.address, portion=1, **options)
-    if not (county / "build").exists():
-        with_compiled_templates(county)
     return run_build(
         county,
         BuildPaths.below(county),

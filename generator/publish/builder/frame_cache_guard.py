@@ -1,4 +1,4 @@
-"""Discards compiled templates that this program did not compile on this machine."""
+"""Discards cached page frames that this program did not render on this machine."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ _NOTE = "made-here.txt"
 
 
 def discard_foreign_cache(folder: Path, program: str) -> None:
-    """Empty the ``folder`` of compiled templates, unless an earlier call for ``program`` created it.
+    """Empty the ``folder`` of page frames, unless an earlier call for ``program`` created it.
 
-    Compiled templates are executed, so a file that arrived in a commit or an archive could run any code. A
-    marker proves the origin: the system assigns its inode and change time, and the author of an archive
-    cannot predict either. ``program`` is the content digest of cunwu, which the compiled code calls.
+    Frames become part of every page, so a file that arrived in a commit or an archive could publish any HTML.
+    A marker proves the origin: the system assigns its inode and change time, and the author of an archive
+    cannot predict either. ``program`` is the content digest of cunwu.
     """
     marker = folder / _MARKER
     note = folder / _NOTE
