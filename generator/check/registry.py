@@ -20,6 +20,7 @@ from generator.check import (
     document_doubts,
     list_checks,
     receipt_checks,
+    remark_doubts,
     row_rules,
     succession,
     texts_in_force,
@@ -133,6 +134,7 @@ TABLE_CHECKS: Checks[[Resource]] = (
     stray_totals.stray_total_findings,
     repeated_totals.repeated_totals,
     repeated_vouchers.repeated_vouchers,
+    remark_doubts.remark_doubts,
 )
 
 # These run on each table whose schema states them under ``laws``. An error holds the table back. Continuity,

@@ -109,11 +109,11 @@ def test_a_remark_that_denies_payment_stops_until_the_clerk_confirms_the_row():
     sheet = f"姓名,金额,备注;田某甲,300,;李某乙,500,{remark}"
     file = ("表.xlsx", xlsx([[LIST], *rows_of(sheet)]))
 
-    assert stops(put(file)) == ["C4:sheet-state"]
+    assert stops(put(file)) == ["C4:row-unpaid"]
     assert stops(put(file, rows={("表.xlsx", "Sheet1", "C4"): Role.ENTRY})) == []
 
 
-@pytest.mark.parametrize(("remark", "asked"), [("未付，挂账", ["E3:sheet-state"]), ("余款未付", [])])
+@pytest.mark.parametrize(("remark", "asked"), [("未付，挂账", ["E3:row-unpaid"]), ("余款未付", [])])
 def test_a_ledgers_remark_stops_only_an_entry_that_was_not_paid(remark: str, asked: list[str]):
     report = with_constants(BOOK, f"日期,摘要,收入,支出,备注;2026-10-08,付修路款,,60,{remark}", 账户="银行")
 

@@ -61,7 +61,7 @@ def test_a_whole_balance_in_a_text_goes_in():
 
 def test_a_remark_against_a_households_amount_is_asked_about():
     remark = "扣回去年多发50元，实发400元"
-    assert lines(sheet(*LIST, f"2|一组|李小河|450|{remark}"), "sheet-paid-differs") == [4]
+    assert lines(sheet(*LIST, f"2|一组|李小河|450|{remark}"), "remark-differs") == [4]
 
 
 def test_totals_do_not_prove_an_opening_that_nothing_else_bears_out():

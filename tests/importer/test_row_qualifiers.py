@@ -10,19 +10,9 @@ from generator.core.values.column_mapping import ColumnMapping
 from tests.support.importer.codes import codes
 from tests.support.importer.debts import DEBTS
 from tests.support.importer.outcomes import errors
-from tests.support.importer.sheets import LEDGER, LIST, column, sheet
+from tests.support.importer.sheets import LIST, column, sheet
 
 CONTRACTS = ("石桥村村集体2023年承包租赁合同一览表", "序号|项目|承包人|合同起止时间|年租金（元）|备注")
-
-
-@pytest.mark.parametrize(
-    ("remark", "is_asked"),
-    [("月租3000", True), ("金额系累计数", True), ("月租250", False)],
-)
-def test_a_remark_that_gives_a_yearly_rent_another_span_is_asked_about(remark: str, is_asked: bool):
-    report = sheet(*CONTRACTS, f"1|门面房|甲某一|2022.1.1-2026.12.31|3000|{remark}")
-
-    assert ("sheet-remark-meaning" in codes(report)) is is_asked
 
 
 def test_assets_of_several_owners_are_asked_about():
@@ -73,28 +63,6 @@ def test_a_cost_of_which_the_subsidy_is_one_part_is_not_published_as_the_subsidy
     report = sheet(LIST, f"序号|姓名|{heading}", "1|甲某一|400|320|80", "2|甲某二|600|480|120")
 
     assert errors(report) or column(report, "金额") == ["320.00", "480.00"]
-
-
-@pytest.mark.parametrize(
-    ("heading", "remark", "is_asked"),
-    [
-        ("金额", "9月付了2万，尚欠3万", True),
-        ("期末余额", "已还2万", False),
-        ("金额", "原为7万，尚欠5万", False),
-    ],
-)
-def test_a_debt_whose_remark_has_another_sum_is_asked_about(heading: str, remark: str, is_asked: bool):
-    report = sheet(DEBTS, f"对方|种类|事由|{heading}|备注", f"文印店|应付款|印刷|50000|{remark}")
-
-    assert ("sheet-remark-meaning" in codes(report)) is is_asked
-
-
-@pytest.mark.parametrize(
-    ("remark", "expected"),
-    [("只给了200", ["sheet-remark-sum"]), ("含补发100元", [])],
-)
-def test_another_sum_in_the_remark_of_a_payment_is_a_reminder(remark: str, expected: list[str]):
-    assert codes(sheet(LEDGER, "日期|摘要|收入|支出|备注", f"10-09|付电费||300|{remark}")) == expected
 
 
 def test_a_household_that_is_ticked_as_not_paid_is_asked_about():

@@ -11,7 +11,7 @@ from generator.importer.import_results import ImportedTable
 from generator.importer.staging.verdict import TableSums, Witness
 from generator.read.formats.cells.grid import Grid
 from generator.read.formats.cells.row_words import Role
-from generator.read.grids.cell_findings import CellFinding, FindingFactory, SkippedKind, answer_address
+from generator.read.grids.cell_findings import CellFinding, FindingFactory, answer_address
 from generator.read.grids.row_data.row_answers import RowAnswers
 from generator.read.grids.row_data.row_records import Record
 from generator.read.tables.csv_file import read_csv
@@ -103,18 +103,6 @@ class RowQuestions:
     def is_witnessed(self, record: Record) -> bool:
         """Return whether a total, a balance or a figure from outside agrees with a row's amount."""
         return record.is_summed or bool(self.witnesses(record))
-
-    def heading_above(self, record: Record, name: str) -> str:
-        """Return the sheet's own heading of the column ``name``, or ``name`` if the sheet has none."""
-        draft = self.table.draft
-        grid = self.grids.get((record.file, record.sheet))
-        column = draft.columns[record.block].get(name)
-        if grid is None or column is None or column >= grid.width:
-            return name
-        headers = (skipped for skipped in draft.skipped if skipped.kind is SkippedKind.HEADING)
-        lines = [header.row for header in headers if header.sheet == record.sheet and header.row]
-        texts = [grid.rows[line - 1][column].text.strip() for line in lines if line <= record.row]
-        return next(filter(None, reversed(texts)), name)
 
     def ask(self, code: str, record: Record, name: str, **facts: object) -> CellFinding:
         """Return a question at a row's cell in the column ``name``, or else at its first cell."""

@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from generator.importer.prove.row_questions import RowQuestions
-from generator.read.formats.cells.quoting import quoted_heading, typed
+from generator.importer.staging.preview_checks import as_question
 from generator.read.grids.cell_findings import CellFinding
-from generator.read.grids.row_data.row_records import Record
-from generator.read.tables.unpaid_rows import UnpaidRow, unpaid_rows
+from generator.read.tables.unpaid_rows import unpaid_rows
 
 
 def ask_about_unpaid(questions: RowQuestions) -> Iterator[CellFinding]:
@@ -23,15 +22,4 @@ def ask_about_unpaid(questions: RowQuestions) -> Iterator[CellFinding]:
         if questions.is_answered(record) or (is_proved and not unpaid.mark.is_explicit):
             continue
         if not questions.was_confirmed(record):
-            yield _question(questions, record, unpaid)
-
-
-def _question(questions: RowQuestions, record: Record, unpaid: UnpaidRow) -> CellFinding:
-    """Return the question about a marked row. Only a column of remarks can be left out as an answer."""
-    draft = questions.table.draft
-    name = unpaid.column
-    state = unpaid.mark.words
-    if draft.item.schema.field_named(name).role:
-        return questions.ask("sheet-summary-state", record, name, state=state)
-    heading = quoted_heading(questions.heading_above(record, name))
-    return questions.ask("sheet-state", record, name, state=state, heading=heading, typed=typed(heading))
+            yield as_question(questions.ask("row-unpaid", record, unpaid.column), table.draft.item)

@@ -52,9 +52,11 @@ def test_a_note_s_sum_paid_in_all_is_held_against_the_rows():
 
 
 def test_a_month_s_rate_in_a_quarter_s_list_is_asked_about():
-    report = sheet(LIST, "序号|组|户主|金额|备注", f"{PAID[0]}|每月550元", f"{PAID[1]}|每月220元")
+    report = sheet(
+        LIST, "序号|组|户主|金额|备注", f"{PAID[0]}|每月550元", f"{PAID[1]}|每月220元", "合计|||1210|"
+    )
 
-    assert lines(report, "sheet-paid-differs") == [3]
+    assert lines(report, "remark-differs") == [3]
 
 
 def test_a_remark_that_takes_a_household_off_the_title_s_welfare_is_asked_about():
@@ -115,7 +117,7 @@ def test_months_that_no_product_ties_to_the_amounts_are_asked_about():
     remarked = sheet(LIST, "序号|组|户主|金额|备注", f"{PAID[0]}|每月，共3个月", f"{PAID[1]}|")
 
     assert lines(loose, "sheet-column-matters") == [2]
-    assert lines(remarked, "sheet-paid-differs") == [3]
+    assert lines(remarked, "remark-differs") == [3]
 
 
 def test_a_village_on_the_wrong_side_of_its_debt_is_questioned():
@@ -154,7 +156,7 @@ def test_a_rent_in_grain_is_not_published_as_yuan():
 
 def test_an_entry_that_moved_no_money_is_asked_about():
     entry = "计提折旧||125"
-    assert lines(sheet(*BOOK, "|上月结转|900|", f"10月3日|{entry}"), "sheet-summary-state") == [4]
+    assert lines(sheet(*BOOK, "|上月结转|900|", f"10月3日|{entry}"), "row-unpaid") == [4]
 
 
 def test_claims_beside_debts_take_their_kind_from_the_heading_above():

@@ -212,32 +212,6 @@ BOOKS: dict[str, Wording] = {
         N_("Write payments as positive numbers, and only reversals and refunds as negatives"),
         example="账.xlsx",
     ),
-    "sheet-summary-state": Wording(
-        N_("This row says “{state}”, yet once published it would count as money received or paid"),
-        N_(
-            "If no money was received or paid, delete the row and update the total; otherwise, add --row {cell}=entry"
-        ),
-        at_desk=N_(
-            "If the money was not paid, delete this row and correct the total; if it was, mark the row as a record, or correct this cell"
-        ),
-        in_sheet=N_(
-            "If no money was received or paid, delete the row and update the total; otherwise, correct this cell, for example to “Paid for electricity”"
-        ),
-        example="账.xlsx 第 4 行 | cell=Sheet1:B4 | state=此笔作废",
-    ),
-    "sheet-paid-differs": Wording(
-        N_("This cell says “{state}”, which does not match the row's amount"),
-        N_(
-            "Change the amount to what was actually paid, and update the total; if the amount is right, add --row {cell}=entry"
-        ),
-        at_desk=N_(
-            "Change the amount to what was actually paid, and update the total; if the amount is right, mark the row as a record"
-        ),
-        in_sheet=N_(
-            "Change the amount to what was actually paid, and update the total; if the amount is right, correct this cell"
-        ),
-        example="表.xlsx Sheet1 E4 | state=实发400元 | cell=Sheet1:E4",
-    ),
     "sheet-below-note": Wording(
         N_(
             "Row {above} is a note, and it is not clear whether the amounts from this row on were received or paid in this period"
@@ -309,38 +283,6 @@ BOOKS: dict[str, Wording] = {
         ),
         NOTICE,
         example="表.xlsx Sheet1 D8",
-    ),
-    "sheet-row-ended": Wording(
-        N_("This row says “{state}”, but the page would count it as something the village still has"),
-        N_(
-            "If it no longer exists, delete the row and update the total; if it still exists, add --row {cell}=entry"
-        ),
-        at_desk=N_(
-            "If it no longer exists, delete the row and update the total; if it still exists, mark the row as a record"
-        ),
-        in_sheet=N_("If it no longer exists, delete the row and update the total"),
-        example="表.xlsx Sheet1 F4 | state=已出售 | cell=Sheet1:F4",
-    ),
-    "sheet-remark-meaning": Wording(
-        N_(
-            "This cell says “{state}”, which suggests that the row's figure is not what the heading describes"
-        ),
-        N_(
-            "Change this row's figure to match the heading, and update the total; if the figure is correct, add --row {cell}=entry"
-        ),
-        at_desk=N_(
-            "Change this row's figure to match the heading, and update the total; if the figure is correct, mark the row as a record"
-        ),
-        in_sheet=N_("Change this row's figure to match the heading, and update the total"),
-        example="表.xlsx Sheet1 F4 | state=半年租金 | cell=Sheet1:F4",
-    ),
-    "sheet-remark-sum": Wording(
-        N_(
-            "This cell says {sum}, which matches none of the row's figures; the row's figures will be published"
-        ),
-        N_("If this row's figures are not the actual amounts, correct the sheet"),
-        AMOUNT_DOUBT,
-        example="表.xlsx Sheet1 F4 | sum=200元",
     ),
     "sheet-remarks-unread": Wording(
         N_(

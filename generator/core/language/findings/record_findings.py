@@ -472,6 +472,12 @@ RECORDS: dict[str, Wording] = {
         ),
         example="finance/2026-02.csv 第 4 行「摘要」",
     ),
+    "remark-differs": Wording(
+        N_("This remark seems to contradict the row's figures"),
+        N_("Correct the figures or, if the row no longer applies, delete it. Then update any total"),
+        AMOUNT_DOUBT,
+        example="finance/2026-02.csv 第 4 行「备注」",
+    ),
     "total-wrong": Wording(
         N_("This figure differs by {gap} from the value calculated from the rows"),
         N_(

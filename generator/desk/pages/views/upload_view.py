@@ -59,8 +59,7 @@ ALLOWED_ANSWERS = {
     "sheet-opening-earlier": (Role.OPENING,),
     "sheet-note-meaning": (Role.OTHER,),
     "sheet-total-name": (Role.TOTAL,),
-    "sheet-row-ended": (Role.ENTRY,),
-    "sheet-remark-meaning": (Role.ENTRY,),
+    "remark-differs": (Role.ENTRY,),
     "sheet-party-is-village": (Role.ENTRY,),
     "sheet-debt-side": (Role.ENTRY, Role.OTHER),
 }

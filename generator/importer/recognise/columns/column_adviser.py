@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 
+from generator.check.contradictions import NOTE
 from generator.core.language import _
 from generator.importer.account.hidden_columns import ask_about_hidden_columns
 from generator.importer.recognise.columns.area_units import read_areas
@@ -32,7 +33,7 @@ from generator.importer.recognise.meanings.payment_states import (
     ask_if_proposed,
     report_states,
 )
-from generator.importer.recognise.meanings.remark_meanings import REMARKS, report_remarks
+from generator.importer.recognise.meanings.remark_meanings import report_remarks
 from generator.importer.recognise.row_batches import RowBatches
 from generator.read.formats.cells.header_names import is_serial
 from generator.read.grids.columns.column_plan import BlockDraft, ColumnPlan
@@ -77,12 +78,14 @@ class ColumnAdviser:
             is_remark = column.field.type == "string" and not (column.field.role or is_serial(column.field))
             if is_remark and not vocabulary.is_confirmed(label.upper, label.lower):
                 report_states(draft, label)
-            if column.field.name in REMARKS:
+            if column.field.name == NOTE:
                 report_remarks(draft, label)
         # The clerk may have excluded the column for an earlier sheet, so check these rows' statuses anyway.
         for label in draft.labels:
             if vocabulary.is_left_out(label.upper, label.lower):
                 report_states(draft, label, "sheet-state-passed")
+                if draft.is_of_payments:
+                    report_remarks(draft, label)
         compare_sums_in_words(draft)
         ask_about_hidden_columns(draft)
         return villages

@@ -43,7 +43,7 @@ _PRICE = lazy_regex(r"(?:(?<=[亩米间台年])|(?=[0-9.]+(?:元|/)))([0-9]+(?:\
 _OF_THE_YEAR = lazy_regex("[本当]年|年度|[0-9]年")
 # A remark that some of a debt was repaid, such as 已还.
 _REPAID = lazy_regex(
-    "已经?[归偿]?[还付收交缴]|(?<![未没不])[还结付]清|还了"
+    "已经?[归偿]?[还付收交缴]|(?<![未没不])[还结付]清|[还付]了"
     "|(?<![未没不应拟定划期年前将需须])(?:[归偿]还|还[本款]|收回)(?=[^,;。]{0,4}[0-9])"
 )
 # Words that make a heading the amount still owed, as in 余额 or 尚欠.

@@ -33,16 +33,7 @@ from generator.read.grids.columns.state_words import (
 )
 from generator.read.grids.heading.header_rows import HeadingLabel
 
-_FIGURE = r"([0-9]+(?:\.[0-9]+)?)"
-# Amounts in a remark: 实发400元 (actually paid), 每月150元 (per month) and, in ``_SUM``, 共400元 (in
-# total).
-_PAID = lazy_regex(rf"实际?[发付领]放?:?{_FIGURE}(?:元|$|[,;。)](?![0-9]))")
-_MONTHLY = lazy_regex(rf"(?:每人?月|月标准):?{_FIGURE}元?|{_FIGURE}元?/(?:人[/·.]?)?月")
-_EACH_MONTH = lazy_regex("(?:每月|/月|月标准)(?![^,;。]*[0-9])")
 _REVERSAL = lazy_regex("退[回汇票]|冲正")
-_SUM = lazy_regex(
-    rf"(?<![年0-9.])(?<!年度)(?<!累计)(?:(?:[一总]?共计?|[合总]计|总额):?{_FIGURE}(?:元|$|[,;。)]))"
-)
 _LONGEST_STATE = 6
 
 
@@ -53,8 +44,6 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
     texts = draft.cells.texts(label)
     worded = _unpaid_wording(draft, label, texts)
     states = _unpaid_states(draft, label, texts, worded)
-    differing = {row: stated for row, stated in _other_amounts(draft, texts).items() if row not in states}
-    states = dict(sorted((states | differing).items())) if differing else states
     if draft.in_role("balance") is not None:
         # Money that came back, or a reversal, moved the balance like any other entry.
         states = {row: state for row, state in states.items() if not _REVERSAL.search(state)}
@@ -72,9 +61,8 @@ def report_states(draft: BlockDraft, label: HeadingLabel, code: str = "sheet-sta
             continue
         message_args = {"heading": heading, "typed": typed(heading), "state": _quoted(draft, states[row])}
         message_args["cell"] = answer_address(draft.reporter.sheet, row, label.column)
-        row_code = "sheet-paid-differs" if row in differing else code
-        if row not in differing and not draft.is_just_mapped(label):
-            row_code = "sheet-state"  # leaving the column out of an earlier sheet did not pay this row
+        # Leaving the column out of an earlier sheet did not pay this row.
+        row_code = code if draft.is_just_mapped(label) else "sheet-state"
         draft.report(row_code, row, label.column, **message_args)
     return bool(rows)
 
@@ -164,31 +152,6 @@ def says_settled(draft: BlockDraft, label: HeadingLabel) -> bool:
     if WHETHER_SETTLED.search(label.text):
         return bool(texts - {*NO, "未结清", "未还清"})
     return any(map(SETTLED.search, texts))
-
-
-def _other_amounts(draft: BlockDraft, texts: Mapping[int, str]) -> dict[int, str]:
-    """Return the remarks of a list that say that another amount than the row's was paid.
-
-    They are 实发400元 or 共400元 beside another amount, and in a list of several months 每月, or 每月150元
-    beside 150.
-    """
-    amount = draft.in_role("amount") if draft.is_of_payments else None
-    figures = draft.cells.figures(amount) if amount else {}
-    span = draft.span
-    spans_months = span is not None and span[0].month != span[1].month
-    by_row = {}
-    for row in texts.keys() & figures.keys():
-        paid = _PAID.search(texts[row])
-        monthly = _MONTHLY.search(texts[row]) if spans_months else None
-        if paid and Decimal(paid[1]) != figures[row]:
-            by_row[row] = paid[0]
-        elif (whole := _SUM.search(texts[row])) and Decimal(whole[1]) != figures[row]:
-            by_row[row] = whole[0]
-        elif monthly and Decimal(monthly[1] or monthly[2]) == figures[row]:
-            by_row[row] = monthly[0]
-        elif spans_months and not monthly and (bare := _EACH_MONTH.search(texts[row])):
-            by_row[row] = bare[0]
-    return by_row
 
 
 def _blank_among_paid(draft: BlockDraft, texts: Mapping[int, str]) -> list[int]:

@@ -79,21 +79,8 @@ def test_indented_rows_that_add_up_are_parts_and_those_that_do_not_are_asked_abo
     assert codes(sheet(LEDGER, PLAIN[0], "10-09|重阳节活动||1500", "10-09|　米||600")) == ["sheet-row-doubt"]
 
 
-@pytest.mark.parametrize(("remark", "expected"), [("共900元", ["sheet-paid-differs"]), ("全年共1200元", [])])
+@pytest.mark.parametrize(("remark", "expected"), [("共900元", ["remark-differs"]), ("全年共1200元", [])])
 def test_a_remark_with_another_sum_than_the_row_s_is_asked_about(remark: str, expected: list[str]):
     report = sheet(LIST, f"{PAID}|备注", f"1|甲某一|300|{remark}", "2|甲某二|400|", "合计||700|")
 
     assert [error.partition(":")[2] for error in errors(report)] == expected
-
-
-@pytest.mark.parametrize(
-    ("remark", "expected"),
-    [("2022年报废", ["sheet-row-ended"]), ("待报废", [])],
-)
-def test_an_asset_that_its_remark_calls_gone_is_asked_about(remark: str, expected: list[str]):
-    heading = "序号|资产名称|类别|数量|原值|备注"
-    rows = ("1|办公楼|非经营性资产|1|90000|", f"2|拖拉机|经营性资产|1|8000|{remark}")
-
-    finding_codes = codes(sheet("石桥村村集体2023年固定资产台账", heading, *rows))
-
-    assert [code for code in finding_codes if code == "sheet-row-ended"] == expected
