@@ -62,6 +62,8 @@ class CorrectionCard(NamedTuple):
     statements: tuple[CorrectionView, ...] = ()
     # Set on the first card of each topic.
     anchor: str = ""
+    # The card's place from the oldest, so that a shared link outlasts later corrections.
+    number: int = 0
 
     @property
     def has_long_values(self) -> bool:
@@ -86,15 +88,15 @@ def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[
     views = {id(correction): _listed_view(village_data, correction) for correction in corrections}
     cards = []
     counts: Counter[Topic] = Counter()
-    for correction, statements in mistakes_of(corrections):
+    mistakes = mistakes_of(corrections)
+    for correction, statements in mistakes:
         card = _card(correction, views[id(correction)], offices_of(village_data))
         anchor = ""
         if not correction.is_progress:
             anchor = "" if counts[card.topic] else _anchor(card.topic)
             counts[card.topic] += 1
-        cards.append(
-            card._replace(anchor=anchor, statements=tuple(views[id(statement)] for statement in statements))
-        )
+        repeats = tuple(views[id(statement)] for statement in statements)
+        cards.append(card._replace(anchor=anchor, statements=repeats, number=len(mistakes) - len(cards)))
     content = renderer.content(
         "corrections.html.j2",
         url,

@@ -31,6 +31,7 @@ from generator.render.parts.number_text import (
     day,
     join_sentences,
     join_words,
+    month_of,
 )
 from generator.render.village.correction_pages import corrections_url
 from generator.render.village.home_days import NOTICE_BEFORE
@@ -99,12 +100,18 @@ def home_subjects(village_data: VillageData, money: HomeMoney | None) -> Iterato
         points = ""
         if statement and not statement.is_in_doubt:
             points = _points(_votes(village_data) if icon == "vote" else records)
+        corrected = _corrected(village_data, records)
+        if corrected and icon == "book" and money:
+            # The balance covers every period, but the count covers only the newest.
+            period = money.newest.period
+            title = month_of(period.end) if period.kind == "month" else period.title
+            corrected = _("{period}: {corrections}").format(period=title, corrections=corrected)
         yield Subject(
             name=name,
             icon=icon,
             fact=fact,
             rows=rows,
-            corrected=_corrected(village_data, records),
+            corrected=corrected,
             statement=statement,
             points=points,
         )

@@ -269,7 +269,7 @@ def test_a_correction_line_may_only_gain_its_posting_or_be_reverted(county: Show
             county.edit(*edit)
         county.run("build", "--workers", "1")
         page = (county.root / "site/qingshi/corrections/index.html").read_text("utf-8")
-        kinds = sorted(re.findall('<p class="band">.*?<b>(.*?)</b>', page))
+        kinds = sorted(re.findall('<p class="band".*?<b>(.*?)</b>', page))
         county.git("checkout", "--quiet", "--", AUGUST, REGISTER)
         return kinds
 

@@ -9,7 +9,7 @@ import pytest
 
 from generator.compare.changes.rows.redaction import without_texts
 from generator.render.village.compared_values import balance_value
-from tests.support.pages.corrections import RIGHT, Corrections, compared_lines, words
+from tests.support.pages.corrections import RIGHT, ROWS, Corrections, compared_lines, words
 
 pytestmark = pytest.mark.slow
 
@@ -25,7 +25,7 @@ def county(tmp_path: Path) -> Corrections:
 
 
 def headlines(page: str) -> list[str]:
-    return [words(text).strip() for text in re.findall("<h3>(.*?)</h3>", page)]
+    return [words(text).strip() for text in re.findall("<h3[^>]*>(.*?)</h3>", page)]
 
 
 def topics(page: str) -> list[str]:
@@ -78,3 +78,23 @@ def test_the_balance_of_a_book_whose_name_is_withheld_is_not_shown_as_the_ledger
     [table] = without_texts(correction.changes, {"银行"}).tables
 
     assert [balance_value(effect) for effect in table.entered.effects] == [None]
+
+
+def test_the_home_page_says_whose_corrections_it_counts(county: Corrections):
+    corrected_page(county, *RIGHT)
+
+    assert "9月的账更正过 1 次" in words(county.content(""))
+
+
+def test_a_correction_offers_no_name_for_sharing(county: Corrections):
+    county.put(*(row.replace("办公用品", "付王建国修渠款") for row in ROWS))
+    county.records.commit("2026-10-02")
+    county.put(*(row.replace("办公用品", "付王建国修渠款") for row in RIGHT))
+    county.records.commit("2026-10-12", "更正\n\n更正原因: 付王建国修渠款写反了\n")
+    page = county.content(PAGE)
+
+    quoted = words(" ".join(text for _tag, text in re.findall(r"<(\w+)[^>]* data-quote>(.*?)</\1>", page)))
+
+    assert "王建国" in headlines(page)[0]
+    assert "金额有改动" in quoted
+    assert "王建国" not in quoted

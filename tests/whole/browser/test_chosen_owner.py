@@ -1,4 +1,4 @@
-"""A chosen owner governs a month's page."""
+"""A chosen owner, filter or correction governs what a page shows and shares."""
 
 from __future__ import annotations
 
@@ -110,3 +110,57 @@ def test_an_owners_sum_is_shown_even_if_the_owners_script_cannot_be_loaded(page:
 
     expect(page.locator(".owner:visible [data-role=closing]")).to_contain_text("7,500.00")
     expect(page.locator(".owners [aria-current=true]")).to_have_count(0)
+
+
+def test_a_filtered_month_is_shared_with_a_link_to_the_same_entries(page: Page):
+    choose(page, "二组")
+    page.get_by_role("button", name="维修养护").click()
+
+    picture, text = shared(page)
+
+    for words in ("二组", "维修养护", "合计850.00", "修晒坝"):
+        assert words in picture.words
+        assert words in text.replace(" ", "")
+    assert [words for words in ("清垃圾", "7,500") if words in text + picture.words] == []
+    assert picture.misfits == []
+
+    page.goto("about:blank")
+    page.goto(f"{MONTH}#{picture.address.partition('#')[2]}")
+    expect(page.locator(".owner.chosen")).to_contain_text("二组")
+    expect(page.locator(".entries .lead:visible")).to_have_text(["修晒坝"])
+
+
+def test_back_returns_to_the_filter_and_the_open_entry(page: Page):
+    page.goto(MONTH, wait_until="networkidle")
+    page.get_by_role("button", name="水电费").click()
+    page.locator(".entries summary", has_text="付电费").click()
+    # A receipt is a link in the entry, as this one is.
+    page.locator("tr.open").evaluate("row => row.cells[1].innerHTML = '<a href=../2026-08/>票据</a>'")
+    page.get_by_role("link", name="票据").click()
+    page.wait_for_url("**/2026-08/")
+
+    page.go_back()
+
+    expect(page.locator(".entries .lead:visible")).to_have_count(1)
+    expect(page.locator("tr.open")).to_contain_text("付电费")
+
+
+def test_an_entrys_history_has_no_heading_of_an_empty_column(page: Page):
+    page.goto(MONTH)
+
+    cell = page.locator("td:has(> .life)")
+
+    assert cell.count() == 1
+    assert cell.get_attribute("data-label") is None
+
+
+def test_the_page_of_corrections_shares_the_correction(page: Page):
+    page.goto("liuhe/corrections/")
+
+    picture, text = shared(page)
+
+    for words in ("320元", "230元", "两个数字写反了"):
+        assert words in picture.words
+        assert words in text
+    assert picture.address.endswith("corrections/#c1")
+    assert page.locator("#c1").count() == 1

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.support.browser.browsing import DESK
+from tests.support.browser.browsing import DESK, LARGE_TYPE
 
 SCREEN = {"width": 360, "height": 640}
 MONTH = "qingshi/finance/2026-09/"
@@ -70,3 +70,28 @@ def test_a_township_s_own_page_lists_its_late_villages(page: Page):
     page.goto("qingxi/")
 
     expect(page.locator("#late a", has_text="竹园村")).to_contain_text("还没有公开")
+
+
+def test_a_voucher_number_is_not_taken_for_an_entrys_number(page: Page):
+    visit(page, MONTH)
+    ask_about(page, "n005")
+    # Entry 026 has the voucher 记-021.
+    endings = {"记-021": "-026", "记21": "-026", "021": "-021", "第21号": "-021", "收021": ""}
+
+    for typed, ending in endings.items():
+        page.locator("#ask-row").fill(typed)
+        expect(page.locator("[data-ref]")).to_have_text(f"qingshi-finance-2026-09{ending}")
+
+
+def test_the_panel_names_the_entry_on_its_first_screen_in_large_type(page: Page):
+    visit(page, MONTH)
+    page.evaluate(LARGE_TYPE)
+    ask_about(page, "n026")
+
+    expect(page.locator("#ask").get_by_text("三组道路硬化第二次付款").first).to_be_in_viewport(ratio=1)
+    expect(page.locator("#ask")).not_to_contain_text("问这一页")
+    links = page.locator("#ask details a.btn").evaluate_all("links => links.map(link => link.href)")
+    assert links == [
+        "https://cunwu.example/wen?ref=qingshi-finance-2026-09-026",
+        "mailto:wen@cunwu.example?subject=qingshi-finance-2026-09-026",
+    ]

@@ -96,3 +96,12 @@ def test_a_rate_with_a_warning_gives_no_estimate(page: Page):
     page.goto(HOME)
 
     expect(page.locator(PAYMENTS)).to_have_text(["每月 50 元", "约 330 元"])
+
+
+def test_remembering_emptied_fields_forgets_the_household(page: Page):
+    remember(page)
+    for field in page.locator("[data-bill] .typed input").all():
+        field.fill("")
+    page.get_by_role("button", name="记住我家").click()
+
+    assert page.evaluate("key => localStorage.getItem(key)", KEY) is None

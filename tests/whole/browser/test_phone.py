@@ -109,3 +109,13 @@ def test_without_javascript_every_village_is_on_the_portal(browser: Browser, add
         page.goto(address)
 
         assert page.locator("[data-filter-list] tbody th:visible").count() == 5
+
+
+def test_a_long_label_of_a_figure_wraps_in_large_type(phone: Watch):
+    page = phone.open("qingshi/election/2026-04-18/")
+    page.evaluate(LARGE_TYPE)
+    page.locator("article > details > summary").first.click()
+    figure = page.locator("table.rows td.num[data-label]:visible").first
+    figure.evaluate("cell => cell.dataset.label = 'Votes needed to be elected in the first round'")
+
+    phone.check()

@@ -71,6 +71,7 @@ class PaymentsPageView(NamedTuple):
     """One page of the listing, with the payments from number ``first`` to number ``last``."""
 
     title: str
+    span: str
     sentence: str
     remarks: list[str]
     kinds: tuple[PaymentKind, ...]
@@ -233,9 +234,8 @@ class YearPayments:
                 total,
             ),
         )
-        sentence = wording.format(
-            span=span_of(self._village_data, year), count=total, total=money_text(self.sums.total("expense"))
-        )
+        span = span_of(self._village_data, year)
+        sentence = wording.format(span=span, count=total, total=money_text(self.sums.total("expense")))
         passing = passing_remarks(
             passing for passing in passing_sums(self.sums.summaries) if passing[0] == SIDES[1]
         )
@@ -248,6 +248,7 @@ class YearPayments:
         depth = part_url(self.url, number).removeprefix(self._village_data.url).count("/")
         return PaymentsPageView(
             title=title,
+            span=span,
             sentence=sentence,
             remarks=list(kept_remarks((*left_out(self._village_data, year), *passing))),
             kinds=tuple(self.kinds.values()),

@@ -9,6 +9,9 @@
   var said = panel.querySelector("[data-said]");
   var copyButton = Object.assign(document.createElement("button"), { type: "button", className: "btn", textContent: _("Copy") });
   var status = document.createElement("div");
+  // Names the entry at the top of the panel, where "Ask about this entry" leads.
+  var chosen = document.createElement("strong");
+  var NUMBER_WORDS = piecesOf(_("“Number {row}”", { row: "" }));
   var pageReference = panel.dataset.ask;
   // What the panel says when the question is about the whole page.
   var texts = all(panel, "[data-ref], [data-copied]").map(function (part) { return { part: part, text: part.textContent }; });
@@ -23,8 +26,13 @@
     return number.replace(/^0+(?=\d+$)/, "");
   }
 
+  function piecesOf(text) {
+    return text.normalize("NFKC").toLowerCase().match(/\d+|[a-z]+|[\u4e00-\u9fff]/g) || [];
+  }
+
+  // Punctuation, leading zeros and the words for "number" do not count. Any other word does: 记-021 is not 021.
   function comparable(number) {
-    return spoken(number.normalize("NFKC").replace(/[^0-9A-Za-z-]/g, "")).toLowerCase();
+    return piecesOf(number).filter(function (piece) { return !NUMBER_WORDS.includes(piece); }).map(spoken).join(" ");
   }
 
   // A row keeps its first number in its id and its inquiry number.
@@ -38,12 +46,19 @@
     return note ? note.dataset.number : referenceOf(row);
   }
 
-  function rowNumbered(typed) {
-    var rows = all(document, 'article [id^="n"]:not(.former-entry)');
-    function findBy(keyOf) {
-      return rows.find(function (row) { return comparable(keyOf(row)) === comparable(typed); });
-    }
-    return findBy(numberOf) || findBy(referenceOf);
+  function voucherOf(row) {
+    var bill = row.closest("[data-voucher]");
+    var cell = bill && all(row, "td").find(function (cell) { return cell.dataset.label === bill.dataset.voucher; });
+    return cell ? cell.textContent : "";
+  }
+
+  // Several entries may share a voucher.
+  function rowsNumbered(typed) {
+    var rows = all(document, 'article [id^="n"]:not(.former-entry)'), wanted = comparable(typed);
+    var matches = [numberOf, referenceOf, voucherOf].map(function (keyOf) {
+      return rows.filter(function (row) { return wanted && comparable(keyOf(row)) === wanted; });
+    });
+    return matches.find(function (found) { return found.length; }) || [];
   }
 
   function textIn(row, selector) {
@@ -65,13 +80,17 @@
 
   function followInput() {
     var typed = input.value.trim();
-    var row = typed && rowNumbered(typed);
+    var rows = rowsNumbered(typed);
+    var row = rows.length === 1 && rows[0];
     var reference = row ? pageReference + "-" + referenceOf(row) : pageReference;
     texts.forEach(function (own) { own.part.textContent = own.text.replace(pageReference, reference); });
     links.forEach(function (own) { own.link.href = own.href.replace(pageReference, reference); });
     if (row) message.append(described(row));
-    if (said) said.textContent = row ? _("“Number {row}”", { row: spoken(numberOf(row)) }) : saidOfPage;
-    status.textContent = typed && !row ? _("No entry on this page has that number.") : "";
+    var number = row ? _("“Number {row}”", { row: spoken(numberOf(row)) }) : "";
+    if (said) said.textContent = number || saidOfPage;
+    chosen.textContent = row ? described(row) || number : "";
+    status.textContent = typed && !rows.length ? _("No entry on this page has that number.") : "";
+    if (rows[1]) status.textContent = _("Several entries have that number. Open the one that you mean.");
     copyButton.textContent = _("Copy");
   }
 
@@ -89,6 +108,7 @@
   if (!input) return;
   status.setAttribute("role", "status");
   input.parentNode.after(status);
+  panel.querySelector("h2").after(chosen);
   input.addEventListener("input", followInput);
   followInput();
 })();

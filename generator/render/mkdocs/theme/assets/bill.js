@@ -33,16 +33,6 @@
     return button;
   }
 
-  // Without scripts, a bar is a link to its category's page.
-  function actAsButton(link) {
-    link.setAttribute("role", "button");
-    link.addEventListener("keydown", function (event) {
-      if (event.key !== " ") return;
-      event.preventDefault();
-      link.click();
-    });
-  }
-
   // An opening balance is in the head, so its row is listed only for a link, a correction or a reply.
   function repeatsHead(row) {
     return row.matches(".kept") && !row.matches(":target, .found") && !row.querySelector(".due[data-mark]");
@@ -59,6 +49,16 @@
     return filed.map(function (row, place) {
       return [isOn(bySize) ? -size(row) : !isOn(asTable) && +row.dataset.at || 0, place];
     }).sort(function (a, b) { return a[0] - b[0] || a[1] - b[1]; }).map(function (pair) { return filed[pair[1]]; });
+  }
+
+  // A filter is named after the first word of its selector, such as "went" or "k0".
+  function nameOf(selector) {
+    return /\w+/.exec(selector)[0];
+  }
+
+  // The anchor from which `restoreView` restores the filter and the owner.
+  function viewAnchor() {
+    return "#only=" + nameOf(only) + "," + (owner ? owner.id : "");
   }
 
   function draw() {
@@ -78,6 +78,7 @@
       if (button.matches("button.row")) button.hidden = !isOn(button) && (only !== ALL || Boolean(book || owner));
     });
     count.textContent = names.length ? _("Only {names}: {count} shown", { names: names.join(pgettext("clauses", ", ")), count: shown }) : "";
+    bill.dataset.view = only !== ALL || book ? viewAnchor() : "";
     offerKind();
     table.dispatchEvent(new Event("sifted"));
   }
@@ -112,7 +113,7 @@
     ownersScript = make("script", "", document.head, "");
     ownersScript.onload = function () {
       owners = window.cunwuOwners(listEntries);
-      owners.followAddress();
+      arrive();
     };
     ownersScript.onerror = function () {
       ownersScript = null;
@@ -122,12 +123,27 @@
     ownersScript.src = folder + "assets/owners.js";
   }
 
-  // A link chooses an owner or a row. A link to a row wins over filters and folds.
+  // Returns the row that was open, if the address names one after the filter and the owner.
+  function restoreView() {
+    var view = /^#only=(\w+),([\w-]*),?(.*)/.exec(location.hash);
+    if (!view) return null;
+    if (owners) owners.choose(document.querySelector('.owner[id="' + view[2] + '"]'));
+    each("[data-only]", function (button) {
+      if (nameOf(button.dataset.only) === view[1]) only = button.dataset.only;
+    });
+    draw();
+    bill.scrollIntoView();
+    var row = filed.find(function (row) { return view[3] && row.id === view[3]; });
+    if (row) row.querySelectorAll("details:not([open]) > summary").forEach(function (summary) { summary.click(); });
+    return row;
+  }
+
+  // A link chooses an owner, a filter or a row. A link to a row wins over filters and folds.
   function arrive() {
-    var namesOwner = document.querySelector(".owner:target") || /^#owner/.test(location.hash);
+    var namesOwner = document.querySelector(".owner:target") || /[#,]owner/.test(location.hash);
     if (owners) owners.followAddress();
     else if (!ownersScript && namesOwner) loadOwners();
-    var row = body.querySelector("tr:target") || /^#r/.test(location.hash) && body.querySelector(".found");
+    var row = restoreView() || body.querySelector("tr:target") || /^#r/.test(location.hash) && body.querySelector(".found");
     if (!row) return;
     if (owner && !row.classList.contains(owner.id)) owners.choose(null);
     if (row.matches(".off, .other")) showAll();
@@ -136,17 +152,40 @@
     row.scrollIntoView();
   }
 
-  each("[data-only]", function (button) {
-    if (button.href) actAsButton(button);
-    button.addEventListener("click", function (event) {
+  function filterBy(button) {
+    if (button.matches(".beyond")) owners.choose(null);
+    only = isOn(button) ? ALL : button.dataset.only;
+    if (button.dataset.only === ALL) showAll();
+    draw();
+    var top = bill.getBoundingClientRect().top;
+    if (top < 0 || top > innerHeight * .6) bill.scrollIntoView();
+  }
+
+  // Back must return to the same entries after a link, such as that of a receipt, has left the page.
+  function keepView(link) {
+    var row = link.closest(".entries tr");
+    if (row || bill.dataset.view) history.replaceState(null, "", viewAnchor() + "," + (row ? row.id : ""));
+  }
+
+  // Without scripts, a bar is a link to its category's page.
+  each("a[data-only]", function (link) { link.setAttribute("role", "button"); });
+  // The listeners are the document's, because owners.js adds bars later.
+  document.addEventListener("keydown", function (event) {
+    if (event.key !== " " || !event.target.matches("a[data-only]")) return;
+    event.preventDefault();
+    event.target.click();
+  });
+  document.addEventListener("click", function (event) {
+    var control = event.target.closest("a, [data-only]");
+    if (!control || event.defaultPrevented) return;
+    if (control.dataset.only) {
       event.preventDefault();
-      if (button.matches(".beyond")) owners.choose(null);
-      only = isOn(button) ? ALL : button.dataset.only;
-      if (button.dataset.only === ALL) showAll();
-      draw();
-      var top = bill.getBoundingClientRect().top;
-      if (top < 0 || top > innerHeight * .6) bill.scrollIntoView();
-    });
+      filterBy(control);
+    } else if (control.pathname !== location.pathname) {
+      keepView(control);
+    } else if (control.href === location.href) {
+      arrive(); // the same link again changes no address
+    }
   });
   each(".sift [aria-expanded]", function (button) {
     button.addEventListener("click", function () { button.setAttribute("aria-expanded", finer.classList.toggle("open")); });
@@ -156,10 +195,6 @@
   each(".entries .life", function (history) { history.closest("tr").classList.add("corrected"); });
   finer.addEventListener("click", draw);
   window.addEventListener("hashchange", arrive);
-  // The same link again changes no address.
-  document.addEventListener("click", function (event) {
-    if ((event.target.closest("a") || {}).href === location.href && !event.defaultPrevented) arrive();
-  });
   window.addEventListener("afterprint", draw);
   holdTotal(true);
   draw();

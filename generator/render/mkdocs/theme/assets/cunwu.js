@@ -1,12 +1,8 @@
 // Large type, reading aloud, long tables in parts, days left. Pages can be read without this script.
 (function () {
   "use strict";
-  var root = document.documentElement, words = window.cunwuWords || {};
-// Translates a message into the page's language.
-
-  function _(message, facts) {
-    return (words[message] || message).replace(/\{(\w+)\}/g, function (all, name) { return facts[name]; });
-  }
+  var _ = window.cunwuFormat.translate;
+  var root = document.documentElement;
 // A private window may refuse to remember.
 
   function kept(key, value) {
@@ -227,6 +223,10 @@
     each("[data-ask]", asking);
     each("[data-groups]", function () { fetched("assets/groups.js").catch(function () {}); });
     each(".entries", function (bill) { fetched("assets/bill.js").catch(function () { bill.id = ""; }); });
+    // A cell that has only a row's history or reply does not show its column's heading.
+    each("td > .life, td > .reply", function (note) {
+      if (!note.previousSibling) note.parentNode.removeAttribute("data-label");
+    });
     each("[data-periods]", periods);
     each("[data-code]", code);
   });

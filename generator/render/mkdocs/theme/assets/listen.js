@@ -1,13 +1,10 @@
 // 听: reads a page's points aloud, a sentence at a time, for phones stop long texts after some seconds.
 (function () {
   "use strict";
+  var _ = window.cunwuFormat.translate;
   var voice = window.speechSynthesis, language = document.documentElement.lang, panel = cunwuPanel;
   var DIGITS = "零一二三四五六七八九", PATIENCE = 4000, LONGEST = 60;
   var reading = null; // the button, its label, and the utterance: Chromium forgets the end of one that nobody holds
-
-  function _(message) { // what the page's language says instead
-    return (window.cunwuWords || {})[message] || message;
-  }
 
   function digits(text) {
     return text.replace(/\d/g, function (digit) { return DIGITS[digit]; });

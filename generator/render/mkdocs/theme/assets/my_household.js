@@ -70,14 +70,13 @@
       return;
     }
     var typed = billLines().map(function (line) { return line.entry; }).filter(Boolean);
-    if (!typed.length) {
-      status.textContent = words.empty;
-      return;
-    }
+    var stored = load();
     // Entries survive while their rates are being corrected or the county's page cannot be loaded.
     var offered = billLines().map(function (line) { return line.card.dataset.series; });
-    var others = load().filter(function (entry) { return offered.indexOf(entry.series) < 0; });
-    status.textContent = store(typed.concat(others)) ? words.saved : words.refused;
+    var others = stored.filter(function (entry) { return offered.indexOf(entry.series) < 0; });
+    if (!typed.length && others.length === stored.length) status.textContent = words.empty;
+    else if (!store(typed.concat(others))) status.textContent = words.refused;
+    else status.textContent = load().length ? words.saved : words.forgotten;
     forgetButton.hidden = !load().length;
   }
 

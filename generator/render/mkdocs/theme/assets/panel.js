@@ -1,10 +1,8 @@
 // A panel over the page, for the group's picture and for advice, with a button that copies a text.
 (function () {
   "use strict";
-
-  function _(message) { // what the page's language says instead
-    return (window.cunwuWords || {})[message] || message;
-  }
+  var _ = window.cunwuFormat.translate;
+  var DOUBLE_TAP = 400; // milliseconds
 
   function make(tag, text, parent, look) {
     var element = document.createElement(tag);
@@ -28,6 +26,10 @@
     function close() {
       remove();
       history.back();
+      // An invisible panel takes the second tap of a double tap, which would press whatever is behind the button.
+      var shield = make("div", "", document.body, "cw-panel");
+      shield.style.opacity = 0;
+      setTimeout(function () { shield.remove(); }, DOUBLE_TAP);
     }
     history.pushState(null, "");
     window.addEventListener("popstate", remove);

@@ -2,14 +2,12 @@
 // What is private or carries data-names is not passed on; a line whose label names a person has a neutral one in data-line.
 (function () {
   "use strict";
+  var _ = window.cunwuFormat.translate;
   var article = document.querySelector("article");
   var isList = Boolean(document.querySelector('meta[name="robots"][content^="noindex"]')); // no line of a list of persons leaves the page
   var PATIENCE = 3000, MOST_LINES = 6, HEARD_LINES = 3, HEARD_ANSWERS = 3, HEARD_LETTERS = 1500;
   var TOP_EDGE = 24, BOTTOM_EDGE = 72; // pixels
-
-  function _(message, facts) { // what the page's language says instead
-    return ((window.cunwuWords || {})[message] || message).replace(/\{(\w+)\}/g, function (all, name) { return facts[name]; });
-  }
+  var ARTICLE_TEXTS = ".article > :not(table):not(ul), .article li > p, .article tr";
 
   function all(selector, within) {
     return [].filter.call(within.querySelectorAll(selector), function (part) { return !part.closest("[hidden]"); });
@@ -117,72 +115,78 @@
     if (amountsIn(points.sentences[0] || "") === sums.join()) points.sentences.shift();
   }
 
-  function pointsOf(card) {
-    var code = document.querySelector(".cw-code[data-code]");
-    var place = placeName(), title = wordsIn(article, "h1");
-    var points = {
-      address: code ? code.dataset.code : location.href.split(/[?#]/)[0],
+  // What every message has, whichever part of the page it is about.
+  function pagePoints() {
+    var code = document.querySelector(".cw-code[data-code]"), lasting = article.querySelector("[data-address]");
+    var address = code ? code.dataset.code : location.href.split(/[?#]/)[0];
+    return {
+      title: wordsIn(article, "h1"),
+      address: lasting ? new URL(lasting.dataset.address, address).href : address,
       today: cunwuFormat.day(cunwuToday()),
       isDemo: Boolean(document.querySelector(".cw-demo")),
-      sentences: description(title), remarks: warnings(), lines: [],
-      text: isList || article.querySelector("[data-text][data-names]") ? "" : unquoted("[data-text]").join("\n")
+      sentences: [], linesTitle: "", lines: [], remarks: warnings(), source: wordsIn(article, ".src")
     };
-    var lasting = article.querySelector("[data-address]");
-    if (lasting) points.address = new URL(lasting.dataset.address, points.address).href;
-    if (card) {
-      var big = card.querySelector(".big"), below = all(".big + .sub > span", card).map(words), own = linesOf(card, true);
-      var sides = all(".fat .head, [data-role=income], [data-role=expense]", card), source = card.querySelector(".src a, .btns a");
-      points.sentences = all("[data-sentence], .further li", card).concat(all("[data-result]", article)).map(words);
-      points.told = points.sentences.concat(balanceOf(card));
-      if (card.matches(".elected, .team")) points.sentences[0] = points.sentences[0].replace(/[：，]/g, "$&\n"); // an office to a line
-      points.remarks = once(points.remarks.concat(notesOf(card)));
-      points.source = wordsIn(isList || card.matches(".owner") ? article : card, ".src");
-      if (card.matches(".owner")) {
-        title = card.dataset.owner + " · " + title;
-        points.address += "#" + card.id;
-      }
-      points.linesTitle = own.title;
-      points.lines = own.lines;
-      if (big) {
-        points.heading = wordsIn(card, "[data-heading]") || wordsIn(card, "h2");
-        points.figure = words(big);
-        points.below = below;
-      }
-      // A month's picture leads with what is left; its tiles and lines say all that the sentence does.
-      if (balanceOf(card)) {
-        var earlier = card.querySelector("[data-earlier]");
-        points.heading = earlier ? earlier.dataset.earlier || _("Balance at the time") : _("In the accounts");
-        points.figure = card.querySelector("[data-balance]").dataset.balance;
-        points.below = [balanceOf(card)];
-        points.sentences = [];
-      }
-      if (card.matches(".totals")) sides.reverse(); // a month leads with its spending
-      if (sides.length === 2) points.tiles = sides.map(function (side, n) {
-        return { label: words(side.firstElementChild), figure: words(side.lastElementChild), tone: n ? "out" : "in" };
-      });
-      if (points.tiles && points.figure) dropRepeatedSums(points);
-      // A date that opens the sentence is not printed above it as well.
-      if (big && points.sentences.length) points.below = points.below.filter(function (text) { return points.sentences[0].indexOf(text) !== 0; });
-      // An answer that search has found is passed on with the address of its table.
-      if (/\/search\/$/.test(location.pathname) && source) {
-        points.address = new URL(source.getAttribute("href"), points.address).href;
-        title = big ? "" : wordsIn(card, "h2");
-      }
-    }
-    points.title = title.indexOf(place) < 0 ? (place + " " + title).trim() : title;
-    return points;
   }
 
-  // A row does not count while only its edge shows, or while it is behind a phone's bottom bar.
-  function isOnScreen(row) {
-    var box = row.getBoundingClientRect();
+  function addAnswer(points, card) {
+    points.sentences = description(points.title);
+    points.text = isList || article.querySelector("[data-text][data-names]") ? "" : unquoted("[data-text]").join("\n");
+    if (!card) return;
+    var big = card.querySelector(".big"), own = linesOf(card, true);
+    var sides = all(".fat .head, [data-role=income], [data-role=expense]", card), source = card.querySelector(".src a, .btns a");
+    points.sentences = all("[data-sentence], .further li", card).concat(all("[data-result]", article)).map(words);
+    points.told = points.sentences.concat(balanceOf(card));
+    if (card.matches(".elected, .team")) points.sentences[0] = points.sentences[0].replace(/[：，]/g, "$&\n"); // an office to a line
+    points.remarks = points.remarks.concat(notesOf(card));
+    if (card.matches(".owner")) {
+      points.title = card.dataset.owner + " · " + points.title;
+      points.address += "#" + card.id;
+    } else if (!isList) {
+      points.source = wordsIn(card, ".src");
+    }
+    points.linesTitle = own.title;
+    points.lines = own.lines;
+    if (big) {
+      points.heading = wordsIn(card, "[data-heading]") || wordsIn(card, "h2");
+      points.figure = words(big);
+      points.below = all(".big + .sub > span", card).map(words);
+    }
+    // A month's picture leads with what is left; its tiles and lines say all that the sentence does.
+    if (balanceOf(card)) {
+      var earlier = card.querySelector("[data-earlier]");
+      points.heading = earlier ? earlier.dataset.earlier || _("Balance at the time") : _("In the accounts");
+      points.figure = card.querySelector("[data-balance]").dataset.balance;
+      points.below = [balanceOf(card)];
+      points.sentences = [];
+    }
+    if (card.matches(".totals")) sides.reverse(); // a month leads with its spending
+    if (sides.length === 2) points.tiles = sides.map(function (side, n) {
+      return { label: words(side.firstElementChild), figure: words(side.lastElementChild), tone: n ? "out" : "in" };
+    });
+    if (points.tiles && points.figure) dropRepeatedSums(points);
+    // A date that opens the sentence is not printed above it as well.
+    if (big && points.sentences.length) points.below = points.below.filter(function (text) { return points.sentences[0].indexOf(text) !== 0; });
+    // An answer that search has found is passed on with the address of its table.
+    if (/\/search\/$/.test(location.pathname) && source) {
+      points.address = new URL(source.getAttribute("href"), points.address).href;
+      points.title = big ? "" : wordsIn(card, "h2");
+    }
+  }
+
+  // An element does not count while only its edge shows, or while it is behind a phone's bottom bar.
+  function isOnScreen(element) {
+    var box = element.getBoundingClientRect();
     return box.bottom > TOP_EDGE && box.top < innerHeight - BOTTOM_EDGE;
+  }
+
+  function listedRows() {
+    return Array.from(article.querySelectorAll(".entries tbody tr:not(.off):not(.other):not(.away)"));
   }
 
   // The open row of a bill that is on the screen; of several, the one that was tapped last.
   function openRow() {
-    var rows = isList ? [] : all("#bill tr.open:not(.off):not(.other):not(.away)", article).filter(isOnScreen);
-    return rows.filter(function (row) { return row.matches(".asked"); })[0] || rows[0];
+    var rows = isList ? [] : listedRows().filter(function (row) { return row.matches("#bill .open") && isOnScreen(row); });
+    return rows.find(function (row) { return row.matches(".asked"); }) || rows[0];
   }
 
   // An entry's amount gets the same word as the month's sum, which the head and the filters carry: 收入 or 进账.
@@ -193,31 +197,62 @@
     return wordsIn(article, isIn ? '[data-role=income] dt, [data-only^=".came"]' : '[data-role=expense] dt, [data-only^=".went"]') || heading;
   }
 
-  // Remarks and receipts stay on the page, for they may name anybody.
-  function rowPoints(row) {
-    var points = pointsOf(null), marks = all(".lead [data-mark]", row).map(function (mark) { return mark.dataset.mark; });
-    var label = row.hasAttribute("data-names") ? _("See the page for what this entry was for") : wordsIn(row, ".lead summary");
-    var sums = all(row.matches(".came, .went") ? ".came > .in, .went > .out" : ".left", row).filter(words).map(function (cell) {
-      return { label: amountName(row, cell), figure: row.closest("#bill").dataset.unit.replace("#", words(cell)) };
-    });
-    var day = wordsIn(row, ".day");
-    if (sums.length === 1) Object.assign(points, { heading: label + "\n" + sums[0].label, figure: sums[0].figure, below: [day] });
-    var told = [label, day].concat(sums.map(lineText));
-    return Object.assign(points, {
-      // Under the page's title the entry's amount would read as the total of the month.
-      title: _("{place}: one ledger entry", { place: placeName() }),
-      address: points.address + "#" + row.id, sentences: points.figure ? [] : told, told: told,
-      remarks: points.remarks.concat(marks), source: wordsIn(article, ".src")
-    });
+  function withUnit(figure) {
+    return article.querySelector(".entries").dataset.unit.replace("#", words(figure));
   }
 
-  function shared(button) {
-    if (openRow()) return Promise.resolve(rowPoints(openRow()));
-    var points = pointsOf(cardOf(button));
-    return comingDays().then(function (days) {
-      points.days = days.filter(isNameless);
-      return points;
+  // Remarks and receipts stay on the page, for they may name anybody.
+  function entryOf(row) {
+    var cells = Array.from(row.querySelectorAll(row.matches(".came, .went") ? ".came > .in, .went > .out" : ".left"));
+    return {
+      label: row.hasAttribute("data-names") ? _("See the page for what this entry was for") : wordsIn(row, ".lead summary"),
+      day: wordsIn(row, ".day"),
+      sums: cells.filter(words).map(function (cell) { return { label: amountName(row, cell), figure: withUnit(cell) }; }),
+      marks: all(".lead [data-mark]", row).map(function (mark) { return mark.dataset.mark; })
+    };
+  }
+
+  function addEntry(points, row) {
+    var entry = entryOf(row), sum = entry.sums[0];
+    // Under the page's title the entry's amount would read as the total of the month.
+    points.title = _("{place}: one ledger entry", { place: placeName() });
+    points.address += "#" + row.id;
+    points.told = [entry.label, entry.day].concat(entry.sums.map(lineText));
+    points.remarks = points.remarks.concat(entry.marks);
+    if (entry.sums.length === 1) Object.assign(points, { heading: entry.label + "\n" + sum.label, figure: sum.figure, below: [entry.day] });
+    else points.sentences = points.told;
+  }
+
+  // The entries are never added up here. Their only total is that of the chosen bar, which covers all accounts.
+  function addFiltered(points, bill, card) {
+    var scope = wordsIn(bill, "[role=status]"), total = article.querySelector(':not(.off) > .rows > [aria-pressed="true"] > b');
+    points.address += bill.dataset.view;
+    points.sentences = [scope];
+    if (total && !bill.querySelector(".finer [aria-current]")) points.sentences.push(_("Total") + " " + withUnit(total));
+    if (!isList) points.lines = listedRows().map(entryOf).map(function (entry) {
+      return { label: [entry.day, entry.label].concat(entry.marks).join(" · "), figure: entry.sums.map(lineText).join(" ") };
     });
+    points.remarks = points.remarks.concat(notesOf(card));
+  }
+
+  // The category, article or correction that the address names. Once the reader has scrolled away from both that
+  // part and the page's answer, the parts on the screen take its place.
+  function shownParts(card) {
+    var parts = all("[data-part]", article);
+    var named = parts.find(function (part) { return part.matches(":target") || part.querySelector(":target"); });
+    // A category stays chosen as its list scrolls. On a desktop, the reader must scroll to the top to share.
+    if (named && (named.matches(".kind") || isOnScreen(named) || matchMedia("(min-width: 60em)").matches)) return [named];
+    return card && isOnScreen(card) ? [] : parts.filter(isOnScreen);
+  }
+
+  // The page's answer follows the parts, because it says which edition an article belongs to.
+  function addParts(points, parts, card) {
+    points.address += "#" + parts[0].dataset.part;
+    points.sentences = parts.filter(function (part) { return !part.hasAttribute("data-names"); }).map(function (part) {
+      return all("[data-quote], " + ARTICLE_TEXTS, part).map(words).join("\n");
+    });
+    if (points.sentences.length < parts.length) points.sentences.push(_("There is more on the page."));
+    points.remarks = points.remarks.concat(all("[data-sentence], .fix[data-heard]", article).map(words), card ? notesOf(card) : []);
   }
 
   function lineText(line) {
@@ -225,7 +260,7 @@
   }
 
   // The desk writes the same text from the same answer: desk/pages/board/group_message.py.
-  function text(points) {
+  function textOf(points) {
     var rest = points.lines.length - MOST_LINES;
     return [].concat(
       _("[{title}]", points), points.told || points.sentences, points.text,
@@ -233,6 +268,22 @@
       points.remarks, daysIn(article).filter(isNameless).map(function (day) { return day.when + " " + day.text; }),
       points.source, points.isDemo && _("Demo data, all fictitious"), _("See the full page: {address}", points)
     ).filter(Boolean).join("\n");
+  }
+
+  // Promises the text and the picture of what the screen shows. Both have the link that opens the same view.
+  function shared(button) {
+    var points = pagePoints(), card = cardOf(button), place = placeName();
+    var row = openRow(), filtered = article.querySelector(".entries[data-view^='#']"), parts = shownParts(card);
+    if (row) addEntry(points, row);
+    else if (filtered) addFiltered(points, filtered, card);
+    else if (parts.length) addParts(points, parts, card);
+    else addAnswer(points, card);
+    if (!points.title.includes(place)) points.title = (place + " " + points.title).trim();
+    points.remarks = once(points.remarks);
+    return (row || filtered || parts.length ? Promise.resolve([]) : comingDays()).then(function (days) {
+      points.days = days.filter(isNameless);
+      return { title: points.title, text: textOf(points), picture: cunwuPicture(points) };
+    });
   }
 
   function heardOf(card) {
@@ -255,7 +306,7 @@
 
   function heard(button) {
     if (button.closest("[data-answer]")) return heardOf(cardOf(button)).filter(Boolean);
-    var cards = chosenOwner() ? [chosenOwner()] : all("[data-answer]", article), texts = isList ? [] : unquoted("[data-text], .chapter, .article > :not(table):not(ul), .article li > p, .article tr");
+    var cards = chosenOwner() ? [chosenOwner()] : all("[data-answer]", article), texts = isList ? [] : unquoted("[data-text], .chapter, " + ARTICLE_TEXTS);
     var days = daysIn(article).map(function (day) { return day.when + pgettext("clauses", ", ") + day.text; });
     var answers = cards.length ? heardOf(cards[0]).concat(cards.slice(1, HEARD_ANSWERS).map(function (card) {
       return all("[data-sentence], .note", card).map(words).join(" ");
@@ -265,5 +316,5 @@
     return [wordsIn(article, "h1") || document.title].concat(once(first), told.length ? told : heardPlainly()).filter(Boolean);
   }
 
-  window.cunwuPoints = { shared: shared, text: text, heard: heard };
+  window.cunwuPoints = { shared: shared, heard: heard };
 })();
