@@ -86,7 +86,7 @@ def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[
     url = corrections_url(village_data)
     corrections = village_data.corrections.entries
     views = {id(correction): _listed_view(village_data, correction) for correction in corrections}
-    cards = []
+    cards: list[CorrectionCard] = []
     counts: Counter[Topic] = Counter()
     mistakes = mistakes_of(corrections)
     for correction, statements in mistakes:

@@ -185,5 +185,5 @@ def test_a_plan_s_correction_leads_with_its_most_changed_figure(corrections: Cor
 
     content = corrections.content("corrections/")
 
-    assert re.findall("<h3>(.*?)</h3>", content) == [headline]
+    assert re.findall("<h3[^>]*>(.*?)</h3>", content) == [headline]
     assert ("办公费 调整", "0元", "200元") in compared_lines(content)

@@ -133,8 +133,8 @@
     points.text = isList || article.querySelector("[data-text][data-names]") ? "" : unquoted("[data-text]").join("\n");
     if (!card) return;
     var big = card.querySelector(".big"), own = linesOf(card, true);
-    var sides = all(".fat .head, [data-role=income], [data-role=expense]", card), source = card.querySelector(".src a, .btns a");
-    points.sentences = all("[data-sentence], .further li", card).concat(all("[data-result]", article)).map(words);
+    var sides = all(".fat .head, [data-role=income], [data-role=expense]", card), source = card.querySelector(".btns a:not([href^='tel:'])");
+    points.sentences = all("[data-sentence], .further li", card).map(words);
     points.told = points.sentences.concat(balanceOf(card));
     if (card.matches(".elected, .team")) points.sentences[0] = points.sentences[0].replace(/[：，]/g, "$&\n"); // an office to a line
     points.remarks = points.remarks.concat(notesOf(card));
@@ -159,7 +159,6 @@
       points.below = [balanceOf(card)];
       points.sentences = [];
     }
-    if (card.matches(".totals")) sides.reverse(); // a month leads with its spending
     if (sides.length === 2) points.tiles = sides.map(function (side, n) {
       return { label: words(side.firstElementChild), figure: words(side.lastElementChild), tone: n ? "out" : "in" };
     });
