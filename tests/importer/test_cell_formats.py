@@ -186,7 +186,7 @@ def test_a_product_finer_than_a_fen_is_read_as_shown():
 def test_a_product_that_is_shown_in_whole_yuan_is_asked():
     reading = read(styled([*SUBSIDY, ["二组", "李某丙", 3.3, 109.37, 360.921]], "E3", number_format="0"))
 
-    assert "E3:sheet-decimals" in reading.findings
+    assert "E3:cell-step" in reading.findings
 
 
 @pytest.mark.parametrize("book", [xlsx, text])

@@ -47,7 +47,7 @@ def test_without_any_balance_to_begin_with_the_sheet_says_where_to_write_it():
 
     report = put(("账.xlsx", xlsx(rows)), confirmed=constant_mapping(主体="组级集体", 账户="现金"))
 
-    assert errors(report) == ["2:sheet-opening-unknown"]
+    assert errors(report) == ["2:opening-missing"]
 
 
 def book(account: str, opening: float, *rows: list[object]) -> list[list[object]]:

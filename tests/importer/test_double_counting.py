@@ -90,7 +90,7 @@ def test_one_answer_settles_a_deposit_booked_in_two_entries():
     rows = ("10-18|交信用社||3500", "10-19|甲场承包款|2000|", "10-19|乙场承包款|1500|")
     (error,) = errors(books(*rows))
 
-    assert error.endswith("sheet-transfer-split")
+    assert error.endswith("sheet-transfer-open")
     assert set(column(books(*rows, 交信用社="内部转账"), "类别")) == {"上月结转", "内部转账"}
 
 

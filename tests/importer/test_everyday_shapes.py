@@ -116,5 +116,5 @@ def test_amounts_of_no_account_beside_two_balances_are_reported_at_the_headings(
 
     report = put(("账.xlsx", xlsx([TITLE, *rows])))
 
-    assert errors(report) == ["E2:sheet-accounts-mixed", "F2:sheet-accounts-mixed"]
+    assert errors(report) == ["E2:accounts-mixed", "F2:accounts-mixed"]
     assert report.placed == []

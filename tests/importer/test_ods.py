@@ -44,7 +44,7 @@ def test_an_amount_is_worth_what_its_cell_shows(number: float, shown: str, amoun
 @pytest.mark.parametrize(
     ("number", "shown", "code"),
     [
-        (5, None, "sheet-number-unseen"),
+        (5, None, "sheet-shown-otherwise"),
         (35, "3角5分", "sheet-amount"),
         (380, "0.0万元", "sheet-shown-otherwise"),
     ],
@@ -74,7 +74,7 @@ def test_rows_that_are_struck_out_unseen_or_hidden_are_noticed():
             ' xmlns:calcext="urn:org:documentfoundation:names:experimental:calc:xmlns:calcext:1.0"'
             ' office:value-type="string" calcext:value-type="error"><text:p>Err:502</text:p>'
             "</table:table-cell>",
-            "sheet-formula-error",
+            "sheet-cell-damaged",
         ),
     ],
 )

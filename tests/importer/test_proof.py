@@ -188,7 +188,7 @@ def test_a_wrong_total_of_a_column_that_is_not_imported_stops_the_import():
 def test_a_column_without_a_unit_beside_one_in_ten_thousands_is_asked_about():
     report = sheet(LEDGER, "日期|摘要|收入（万元）|支出", "10-09|收征地款|1.2|", "10-12|付电费||0.08")
 
-    assert errors(report) == ["D2:sheet-unit-open"]
+    assert errors(report) == ["D2:sheet-units-differ"]
 
 
 @pytest.mark.parametrize(
@@ -275,7 +275,7 @@ def test_a_cell_that_no_reading_accounts_for_stops_the_import():
     account = classify_cells(grid, [0], {0: [{0: "摘要"}]}, ())
 
     findings = without_disposition(account, (), FindingFactory("表.xlsx", "表", bool))
-    assert [(finding.cell, finding.finding.code) for finding in findings] == [("B1", "sheet-cell-unplaced")]
+    assert [(finding.cell, finding.finding.code) for finding in findings] == [("B1", "sheet-cell-outside")]
     assert findings[0].finding.is_error
 
 
@@ -328,7 +328,7 @@ def test_a_closing_balance_for_a_ledger_without_an_opening_asks_for_the_opening(
         LEDGER.replace("2026年10月", "2016年3月"), *rows, figures=[GivenFigure(Decimal("23334.60"))]
     )
 
-    assert errors(report) == [":sheet-opening-unknown"]
+    assert errors(report) == [":opening-missing"]
 
 
 def test_a_difference_of_less_than_a_fen_is_not_rounded_away():

@@ -164,7 +164,7 @@ def test_a_changed_preamble_shows_its_previous_wording(county: SmallCounty, prea
         ("Adopted:", [(3, "cell-required")]),
         ("通过日期：\n\n2026年2月3日", []),
         ("通过日期：2026年2月", []),
-        ("Eligible: 300\n\nPresent: 350\n\nFor: 400", [(3, "votes-exceed"), (3, "votes-split")]),
+        ("Eligible: 300\n\nPresent: 350\n\nFor: 400", [(3, "ballots-exceed"), (3, "votes-split")]),
         ("实到：100户\n赞成：200", []),
     ],
 )

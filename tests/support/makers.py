@@ -151,14 +151,11 @@ def _parties(root: Path, text: str) -> str:
 
 
 def a_line_without_its_row(root: Path) -> list[str]:
-    """Name the payee of a payment that the ledger does not have."""
-    return [_parties(root, "日期,金额,收款人\n2026-02-03,1.23,甲店\n") + ":2::parties-unfit"]
-
-
-def parties_with_unreadable_cells(root: Path) -> list[str]:
-    """Name payees beside a day and an amount that cannot be read."""
-    name = _parties(root, "日期,金额,收款人\n03/02/2026,1.23,甲店\n2026-02-03,#N/A,甲店\n")
-    return [f"{name}:2:日期:parties-cell", f"{name}:3:金额:parties-cell"]
+    """Name payees beside a payment that the ledger does not have, and beside an unreadable day and amount."""
+    name = _parties(
+        root, "日期,金额,收款人\n2026-02-03,1.23,甲店\n03/02/2026,1.23,甲店\n2026-02-03,#N/A,甲店\n"
+    )
+    return [f"{name}:{line}::parties-unfit" for line in (2, 3, 4)]
 
 
 def parties_without_headings(root: Path) -> list[str]:
@@ -240,7 +237,6 @@ MAKERS: dict[str, Callable[[Path], list[str]]] = {
     "numbering-unclear": an_article_number_twice,
     "markup-too-much": a_text_of_brackets,
     "comment-unclosed": an_open_comment,
-    "parties-cell": parties_with_unreadable_cells,
     "parties-unfit": a_line_without_its_row,
     "parties-unreadable": parties_without_headings,
     "links-unread": a_link_without_its_day,

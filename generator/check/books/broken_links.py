@@ -30,17 +30,15 @@ def broken_links(books: Books) -> Iterator[Finding]:
                 count = min(1, len(books.once(_vouchers).named(ref, day)))
             else:
                 count = len(things_of(books).named(ref, day))
-            written = ref.written_in(books.config.settings.language)
-            if count > 1:
-                yield Finding.of("link-ambiguous", _place(row, "link"), link=written)
-            elif not count and not books.unusable(ITEM_OF.get(ref.word, LEDGER)):
+            if count > 1 or not (count or books.unusable(ITEM_OF.get(ref.word, LEDGER))):
+                written = ref.written_in(books.config.settings.language)
                 yield Finding.of("link-unknown", _place(row, "link"), link=written)
     for row in _rows_with(books, "meeting"):
         meetings = meetings_of(books)
         day = row.resource.period.end
         for name in split_cell(row.role("meeting")):
             if not meetings.named(name, day) and not meetings.lacks_minutes(day):
-                yield Finding.of("link-no-meeting", _place(row, "meeting"), link=name)
+                yield Finding.of("link-unknown", _place(row, "meeting"), link=name)
 
 
 def change_findings(books: Books) -> Iterator[Finding]:

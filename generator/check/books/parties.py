@@ -37,8 +37,6 @@ class FittedParties(NamedTuple):
     by_row: Mapping[int, Parties]
     # The numbers of the lines that match no ledger row and are ignored; None if the file cannot be read.
     unfit: list[int] | None
-    # By line number, the column whose date or amount cannot be read.
-    unread: Mapping[int, str]
     # By row, the names that were later replaced.
     former: Mapping[int, Parties]
 
@@ -58,14 +56,13 @@ def fitted_parties(package: Package) -> Iterator[FittedParties]:
         lines = read_party_lines(file.content, ledger.period.start.year if ledger else 1)
         ledger_path = ledger.path if ledger else ""
         if lines is None:
-            yield FittedParties(file.path, ledger_path, by_row={}, unfit=None, unread={}, former={})
+            yield FittedParties(file.path, ledger_path, by_row={}, unfit=None, former={})
             continue
         keys = entry_keys(ledger.table) if ledger else ()
         by_row, unfit = fit_lines(lines, keys)
-        unread = {party_line.line: party_line.unread for party_line in lines if party_line.unread}
         replaced = former_lines(lines)
         former = fit_lines(replaced, keys)[0] if replaced else {}
-        yield FittedParties(file.path, ledger_path, by_row, unfit, unread, former)
+        yield FittedParties(file.path, ledger_path, by_row, unfit, former)
 
 
 def party_findings(package: Package) -> Iterator[Finding]:
@@ -77,10 +74,7 @@ def party_findings(package: Package) -> Iterator[Finding]:
         if fitted.unfit is None:
             yield Finding.of("parties-unreadable", Place(fitted.path))
         for line in fitted.unfit or ():
-            if column := fitted.unread.get(line):
-                yield Finding.of("parties-cell", Place(fitted.path, line, column))
-            else:
-                yield Finding.of("parties-unfit", Place(fitted.path, line))
+            yield Finding.of("parties-unfit", Place(fitted.path, line))
 
 
 def party_files(books: Books) -> dict[str, FittedParties]:

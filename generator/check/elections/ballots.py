@@ -138,6 +138,15 @@ def _excess(place: Place, row: Row, name: str, count: int, ceiling: Ceiling | No
         yield Finding.of("ballots-exceed", place, round=row["round"], **counts)
 
 
+def _wrong_sum(
+    place: Place, row: Row, names: Mapping[str, str], roles: Sequence[str], whole: Ceiling
+) -> Finding:
+    """Return the finding that a row's counts of ``roles`` do not add up to the ``whole``."""
+    parts = join_texts(" ＋ ", (names[role] for role in roles))
+    counts = {"less_count": sum(row[role] for role in roles), "more": whole.name, "more_count": whole.most}
+    return Finding.of("ballots-split", place, round=row["round"], less=parts, **counts)
+
+
 def _round_findings(resource: Resource, rounds: Table, row: Row, line: int) -> Iterator[Finding]:
     names = role_names(rounds)
     # In each pair, the first count cannot exceed the second. ``holders`` are the voters who held proxies,
@@ -169,10 +178,10 @@ def _round_findings(resource: Resource, rounds: Table, row: Row, line: int) -> I
             yield from _excess(place_of(stated[0]), row, name, total, ceiling_of(rounds, row, "returned"))
     # Blank ballots are counted apart in some places, and among the valid or the spoilt ones in others.
     elif row["returned"] - row["valid"] - row["invalid"] not in (0, row.get("abstained")):
-        counts = {key: row[key] for key in ("round", "valid", "invalid", "returned")}
-        if row.get("abstained"):
-            counts["invalid"] = f"{row['invalid']} ＋ {names['abstained']} {row['abstained']}"
-        yield Finding.of("ballots-split", place_of("valid"), **counts)
+        stated = ["valid", "invalid", "abstained"] if row.get("abstained") else ["valid", "invalid"]
+        yield _wrong_sum(
+            place_of("valid"), row, names, stated, Ceiling("returned", names["returned"], row["returned"])
+        )
 
 
 def _voting_method_findings(resource: Resource, rounds: Table, row: Row, line: int) -> Iterator[Finding]:
@@ -188,17 +197,14 @@ def _voting_method_findings(resource: Resource, rounds: Table, row: Row, line: i
             is_whole = len(stated_roles) == len(roles)
             if total > row["voted"] or (is_whole and total != row["voted"]):
                 place = Place(resource.path, line, names[stated_roles[0]])
-                message_args = {
-                    "names": join_list(names[role] for role in stated_roles),
-                    "sum": total,
-                    "voted": row["voted"],
-                }
-                yield Finding.of("ballots-channels", place, round=row["round"], **message_args)
+                yield _wrong_sum(
+                    place, row, names, stated_roles, Ceiling("voted", names["voted"], row["voted"])
+                )
     proxies, holders, most = (row.get(role) for role in ("proxies", "holders", "most_held"))
-    if proxies is not None and holders is not None and most is not None and proxies > holders * most:
+    if proxies is not None and holders is not None and most is not None:
         place = Place(resource.path, line, names["proxies"])
-        message_args = {"proxies": proxies, "holders": holders, "most": most}
-        yield Finding.of("ballots-proxies", place, round=row["round"], **message_args)
+        product = join_texts(" × ", (names["holders"], names["most_held"]))
+        yield from _excess(place, row, names["proxies"], proxies, Ceiling("proxies", product, holders * most))
 
 
 def _vote_findings(resource: Resource, check: Ballots) -> Iterator[Finding]:
@@ -270,9 +276,9 @@ def _candidate_vote_findings(
     if ceiling.role != "valid":
         yield from _excess(place, row, join_texts(" ＋ ", (names[role] for role in stated)), total, ceiling)
     elif row["votes"] > ceiling.most:
-        yield Finding.of("ballots-votes", place, votes=row["votes"], valid=ceiling.most)
+        yield from _excess(place, row, names["votes"], row["votes"], ceiling)
     elif total > ceiling.most or (len(stated) == len(roles) and total != ceiling.most):
-        yield Finding.of("ballots-answers", place, sum=total, valid=ceiling.most)
+        yield _wrong_sum(place, row, names, stated, ceiling)
 
 
 def _voter_roll_findings(resource: Resource, rounds: Table, roll: Table) -> Iterator[Finding]:
@@ -301,5 +307,6 @@ def _voter_roll_findings(resource: Resource, rounds: Table, roll: Table) -> Iter
         return
     if first["registered"] not in (None, sum(counts)):
         place = Place(resource.path, groups[0][1], names["count"])
-        message_args = {"sum": sum(counts), "registered": first["registered"], "round": first["round"]}
-        yield Finding.of("ballots-roll", place, **message_args)
+        whole = Ceiling("registered", role_names(rounds)["registered"], first["registered"])
+        total = {"round": first["round"], "count": sum(counts)}
+        yield _wrong_sum(place, total, {"count": _("The groups' voters")}, ["count"], whole)

@@ -143,7 +143,10 @@ def _meetings(resource: Resource, check: Majority, context: CheckContext) -> Ite
     for row, line in by_role(votes):
         if None not in (row["present"], row["members"]) and row["present"] > row["members"]:
             place = Place(resource.path, line, names["present"])
-            yield Finding.of("votes-exceed", place, present=row["present"], members=row["members"])
+            counts = {"less_count": row["present"], "more": names["members"], "more_count": row["members"]}
+            yield Finding.of(
+                "ballots-exceed", place, round=row["body"] or check.votes, less=names["present"], **counts
+            )
         answers = [row["yes"], row["no"], row["abstained"]]
         votes_cast = sum(filter(None, answers))
         place = Place(resource.path, line, names["yes"])

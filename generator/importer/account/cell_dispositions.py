@@ -162,7 +162,7 @@ def without_disposition(
     if any(finding.finding.is_error for finding in findings):
         return []
     return [
-        reporter.finding("sheet-cell-unplaced", span.first, span.column, cells=span.cells)
+        reporter.finding("sheet-cell-outside", span.first, span.column)
         for span in account
         if span.disposition is Disposition.OPEN
     ]

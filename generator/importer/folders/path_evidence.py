@@ -58,7 +58,7 @@ def path_findings(
     if other := _other_place(parts, draft, own_words, asked, index):
         yield Finding.of("sheet-path-conflict", place, name=other, read=village.name)
     elif not asked.village and (name := _unclear_place(parts, unknown, draft, own_words, index)):
-        yield Finding.of("sheet-path-village", place, name=name, village=village.name)
+        yield Finding.of("sheet-path-conflict", place, name=name, read=village.name)
     is_reported = "sheet-period-conflict" in codes
     if not is_reported and (other := _other_time(parts, draft, own_words)):
         stated = (text for text in own_words.titles if (period.start, period.end) in find_dates(text).spans)
@@ -67,7 +67,7 @@ def path_findings(
     elif not is_reported and not asked.period:
         name = _unclear_time(parts, unknown, draft, own_words)
         if name:
-            yield Finding.of("sheet-path-period", place, name=name, period=period.title)
+            yield Finding.of("sheet-path-conflict", place, name=name, read=period.title)
     for component, unexplained in zip(parts, unknown, strict=True):
         if "sheet-scheme-conflict" not in codes and _is_other_item(
             component, unexplained, draft, asked, index

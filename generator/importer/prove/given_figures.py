@@ -43,8 +43,7 @@ def compare_given(tables: Sequence[ImportedTable], figures: Sequence[GivenFigure
             for table, index in matching:
                 _compare(table, index, replace(figure, amount=table.verdict.tallies[index].result))
         elif not figure.names and len(tables) == 1 and _lacks_opening(tables[0], figure):
-            balance = tables[0].draft.item.schema.ledger_columns.balance
-            _hold(tables[0], "sheet-opening-unknown", column=balance)
+            _hold(tables[0], "opening-missing")
         elif not any(table.state == ImportState.HELD for table in tables):
             choices = join_statements(
                 ",".join(names_of(table, table.verdict.tallies[index])) for table, index in tallies

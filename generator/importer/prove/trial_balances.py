@@ -111,8 +111,7 @@ def with_opening_advice(drafts: Found, read: Callable[[Village], Package]) -> Fo
         has_balance = any(record.balance is not None for record in draft.records)
         if has_accounts and not has_balance and draft.is_sound and not read(village).of_item(LEDGER):
             first_hint = _("To publish a balance, also import the trial balance, or give the opening")
-            column = draft.item.schema.ledger_columns.balance
-            finding = Finding.of("sheet-opening-unknown", Place(file), column=column, first_hint=first_hint)
+            finding = Finding.of("opening-missing", Place(file), first_hint=first_hint)
             advised[index] = (file, draft.with_finding(_as_warning(CellFinding(finding, draft.sheet))))
     return advised
 

@@ -221,7 +221,7 @@ def _with_balances(file: str, draft: ParsedTable, closings: Closings, latest: Cl
         if item.is_ledger and not last and series in latest(draft.village, item, draft.period):
             # The checks warn about the missing period, as they do for a committed file.
             continue
-        finding = Finding.of("sheet-opening-unknown", Place(file, None, balance.name), column=balance.name)
+        finding = Finding.of("opening-missing", Place(file, None, balance.name))
         heading = str(draft.added[0].heading + 1) if draft.added else ""
         return replace(draft, findings=(*draft.findings, CellFinding(finding, draft.sheet, heading)))
     return draft

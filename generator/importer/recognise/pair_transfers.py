@@ -111,8 +111,7 @@ class _DraftEntries:
     def accept_or_ask(self, halves: Sequence[Half], others: Sequence[Half]) -> None:
         """Take ``halves`` for transfers if the clerk or the sheet says so of the ``others``; else ask."""
         if not all(map(self.is_stated, others)):
-            code = "sheet-transfer-open" if len(others) == 1 else "sheet-transfer-split"
-            self._ask(code, halves[0], others[0])
+            self._ask(halves[0], others[0])
             return
         for half in halves:
             record = self.records[half]
@@ -127,14 +126,16 @@ class _DraftEntries:
             return
         asked = unstated[0]
         other = halves[1] if asked is halves[0] else halves[0]
-        self._ask("sheet-transfer-open", asked, other, first_hint=interest_hint(halves))
+        self._ask(asked, other, first_hint=interest_hint(halves))
 
-    def _ask(self, code: str, half: Half, other: Half, **facts: str) -> None:
+    def _ask(self, half: Half, other: Half, **facts: str) -> None:
         record = self.records[other]
         where = cell_name(record.row, None)
         if record.sheet != self.records[half].sheet:
             where = f"{record.sheet} {where}".strip()
-        self.report(code, half, column=self._category, account=other.account, row=where, **facts)
+        self.report(
+            "sheet-transfer-open", half, column=self._category, account=other.account, row=where, **facts
+        )
 
     def is_stated(self, half: Half) -> bool:
         """Return whether the clerk or the sheet gave an entry the category of transfers."""

@@ -30,7 +30,7 @@ def read_village(
     if content is None and path.is_symlink():
         return Finding.of("file-link", Place(config.display_path(path)))
     if content is None and not path.is_file():
-        return Finding.of("folder-not-village", Place(config.display_path(folder)))
+        return Finding.of("folder-not-village", Place(config.display_path(folder)), file=path.name)
     try:
         section = _section(path, config, content)
         village = Village(
@@ -65,7 +65,7 @@ def read_township(folder: Path, config: CountyConfig, content: bytes | None = No
     if content is None and path.is_symlink():
         return Finding.of("file-link", Place(config.display_path(path)))
     if content is None and not path.is_file():
-        return Finding.of("folder-not-township", Place(config.display_path(folder)))
+        return Finding.of("folder-not-village", Place(config.display_path(folder)), file=path.name)
     try:
         section = _section(path, config, content)
         township = Township(folder.name, _name(section), _code(section, "code"), contacts_of(section))

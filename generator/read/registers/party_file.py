@@ -65,13 +65,6 @@ class PartyLine(NamedTuple):
     line: int = 0
     former: Parties = NOBODY
 
-    @property
-    def unread(self) -> str:
-        """Return the heading of the date or amount column if its cell is unreadable; otherwise ""."""
-        if self.key.day is None:
-            return "日期"
-        return "金额" if self.key.amount is None else ""
-
 
 def parties_path(private: Path, village: str, item: str, stem: str) -> Path:
     """Return the path of a ledger's .parties.csv; ``village`` is a folder below ``private``."""

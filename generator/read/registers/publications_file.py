@@ -100,7 +100,7 @@ def _publications(
             place = Place(file, line, "项目")
             titles = join_list(versions[-1].title for versions in catalogue.versions.values())
             value = reader.shown(record["项目"])
-            findings.append(Finding.of("register-item", place, value=value, titles=titles))
+            findings.append(Finding.of("cell-enum", place, value=value, allowed=titles))
             continue
         wrong = _wrong_period(record["期间"], catalogue.versions[item][-1], Place(file, line, "期间"), reader)
         if wrong is not None:

@@ -251,9 +251,8 @@ class TableReader:
 
     def _damage(self, field: Field, text: str, place: Place) -> Iterator[Finding]:
         """Yield a warning if a valid text looks mangled by a spreadsheet or another office program."""
-        rule = damage_of(text, field) if field.type == "string" and text else None
-        if rule is not None:
-            yield Finding.of(rule.code, place, value=self._quotable(field, text), column=field.name)
+        if field.type == "string" and (code := damage_of(text, field)):
+            yield Finding.of(code, place)
 
     def _number_findings(self, field: Field, text: str, value: Any, place: Place) -> Iterator[Finding]:
         if value is None or not field.is_numeric:

@@ -113,8 +113,8 @@ def test_a_decision_holds_until_a_meeting_that_passed_revokes_it(tmp_path, later
     [
         ("合同 1999-01", "link-unknown", "关联"),
         ("凭证 2026-07 记-099", "link-unknown", "关联"),
-        ("2026-02", "link-ambiguous", "关联"),
-        (",2026-03-29", "link-no-meeting", "决议"),
+        ("2026-02", "link-unknown", "关联"),
+        (",2026-03-29", "link-unknown", "决议"),
     ],
 )
 def test_a_link_to_nothing_or_to_two_things_is_a_reminder(tmp_path, cells, code, column):

@@ -29,7 +29,7 @@ ELECTION, RULES = "election/2026-02-08.yaml", "village_rules/2026.yaml"
         ([('发出选票: "500"', '发出选票: "601"')], ["5:发出选票:ballots-exceed"]),
         (
             [('有效票: "490", 废票: "8"', '有效票: "0", 废票: "498"')],
-            ["11:得票:ballots-ceiling", "11:得票:ballots-votes", "12:得票:ballots-votes"],
+            ["11:得票:ballots-ceiling", "11:得票:ballots-exceed", "12:得票:ballots-exceed"],
         ),
         (
             [
@@ -58,16 +58,16 @@ def test_an_election_adds_up(spoilt: Spoil, edits: list[tuple[str, str]], expect
     ("columns", "expected"),
     [
         ('委托投票: "20", 本人投票: "480"', []),
-        ('委托投票: "20", 本人投票: "479"', ["5:本人投票:ballots-channels"]),
+        ('委托投票: "20", 本人投票: "479"', ["5:本人投票:ballots-split"]),
         ('本人投票: "470"', []),
-        ('本人投票: "501"', ["5:本人投票:ballots-channels"]),
+        ('本人投票: "501"', ["5:本人投票:ballots-split"]),
         ('委托投票: "501"', ["5:委托投票:ballots-exceed"]),
         ('中心会场: "400", 投票站: "100"', []),
-        ('中心会场: "400", 投票站: "101"', ["5:中心会场:ballots-channels"]),
-        ('中心会场: "400", 投票站: "99", 流动票箱: "0"', ["5:中心会场:ballots-channels"]),
+        ('中心会场: "400", 投票站: "101"', ["5:中心会场:ballots-split"]),
+        ('中心会场: "400", 投票站: "99", 流动票箱: "0"', ["5:中心会场:ballots-split"]),
         ('委托投票: "20", 受托人数: "7", 一人最多受托: "3"', []),
         ('委托投票: "21", 受托人数: "7", 一人最多受托: "3"', []),
-        ('委托投票: "22", 受托人数: "7", 一人最多受托: "3"', ["5:委托投票:ballots-proxies"]),
+        ('委托投票: "22", 受托人数: "7", 一人最多受托: "3"', ["5:委托投票:ballots-exceed"]),
         ('委托投票: "6", 受托人数: "7"', ["5:受托人数:ballots-exceed"]),
         ('委托投票: "20", 受托人数: "5", 一人最多受托: "4"', ["5:一人最多受托:threshold-exceeded"]),
         ('委托投票: "20", 候选人受托: 是', ["5:候选人受托:forbidden"]),
@@ -86,9 +86,9 @@ def test_the_ways_to_vote_add_up_to_those_who_voted(spoilt: Spoil, columns: str,
     ("votes", "expected"),
     [
         ('得票: "301", 反对: "150", 弃权: "39"', []),
-        ('得票: "301", 反对: "150", 弃权: "38"', ["11:得票:ballots-answers"]),
+        ('得票: "301", 反对: "150", 弃权: "38"', ["11:得票:ballots-split"]),
         ('得票: "301", 反对: "189"', []),
-        ('得票: "301", 反对: "190"', ["11:得票:ballots-answers"]),
+        ('得票: "301", 反对: "190"', ["11:得票:ballots-split"]),
     ],
 )
 def test_votes_for_and_against_are_the_valid_ballots(spoilt: Spoil, votes: str, expected: list[str]):
@@ -99,7 +99,7 @@ def test_votes_for_and_against_are_the_valid_ballots(spoilt: Spoil, votes: str, 
     ("mode", "second", "expected"),
     [
         ("全体选民", "292", []),
-        ("全体选民", "291", ["5:本届:ballots-roll"]),
+        ("全体选民", "291", ["5:本届:ballots-split"]),
         ("村民代表会议", "291", []),
     ],
 )

@@ -33,8 +33,8 @@ def test_a_quoted_cell_is_left_as_it_was_typed(tmp_path):
         assert for_user(message).endswith("“支出”")
 
 
-@pytest.mark.parametrize("code", ["sheet-unit-open", "sheet-units-differ"])
-def test_units_of_money_are_english(tmp_path, code):
+def test_units_of_money_are_english(tmp_path):
+    code = "sheet-units-differ"
     _place, facts = WORDING[code].example_case()
 
     with english_reader(tmp_path, "en"):

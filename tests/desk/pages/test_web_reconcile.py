@@ -139,7 +139,7 @@ def test_another_villages_sheet_is_refused_with_one_way_out_and_none_of_its_bala
 def test_findings_at_the_desk_never_mention_the_command_line():
     # These are about pushes, published sites and the repository's folders, never about an upload.
     elsewhere = {*VERIFICATION, *PERMISSIONS, "folder-not-village", "row-unmerged"}
-    elsewhere |= {"folder-not-township", "item-unknown", "frictionless-table", "period-unknown"}
+    elsewhere |= {"item-unknown", "frictionless-table", "period-unknown"}
     wrong = []
     for code in WORDING.keys() - elsewhere:
         facts = re.findall(r"{(\w+)", WORDING[code].message + WORDING[code].hint)

@@ -147,7 +147,7 @@ def test_a_minus_that_is_dropped_is_read_back(august: Path):
 def test_a_reversal_among_negative_payments_is_asked_about(august: Path):
     rows = f"{HEAD};9月8日,付电费,,-200;9月9日,冲销多记电费,,-30"
 
-    assert stops(put(august, book("收支明细", rows), writes=False)) == {"sheet-minus-open"}
+    assert stops(put(august, book("收支明细", rows), writes=False)) == {"expenses-negative"}
 
 
 def test_accounts_of_income_and_costs_tell_what_debit_and_credit_mean(august: Path):

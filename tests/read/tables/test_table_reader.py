@@ -146,7 +146,7 @@ def test_a_table_without_findings_passes_stock_frictionless(
 def test_a_text_that_an_office_program_damaged_is_reported_and_kept():
     reading = read("号,日期,金额\n3月1日,,5\n#REF!,,6\n记-003,,7\n")
 
-    assert reading == [(2, "号", "cell-turned-date"), (3, "号", "cell-formula-error")]
+    assert reading == [(2, "号", "cell-damaged"), (3, "号", "cell-damaged")]
 
 
 def test_only_a_cell_over_the_limit_is_too_long():

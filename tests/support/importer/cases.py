@@ -688,23 +688,23 @@ BAD_CELLS = (
     bad(
         "percents in an old workbook",
         lambda: xls(changed(PLAIN, 3, 7, None), after=_old_percent),
-        "H4:sheet-percent",
+        "H4:sheet-cell-unit",
         file="表.xls",
     ),
     bad(
         "a formula gone wrong",
         lambda: xlsx(PLAIN, after=_styled({"J4": ("#REF!", "General")})),
-        "J4:sheet-formula-error",
+        "J4:sheet-cell-damaged",
     ),
     bad(
         "a long number as a number",
         lambda: xlsx(changed(PLAIN, 3, 10, int("5" + "1" * 17))),
-        "K4:sheet-number-lost",
+        "K4:sheet-cell-damaged",
     ),
     bad(
         "a long number with zeros at its end",
         lambda: text(changed(PLAIN, 3, 10, "1" * 15 + "000")),
-        "K4:sheet-number-lost",
+        "K4:sheet-cell-damaged",
         file="表.csv",
     ),
     bad(
@@ -719,11 +719,11 @@ BAD_CELLS = (
         lambda: xlsx(changed(PLAIN, 3, 9, "12,34.50")),
         "J4:sheet-amount",
     ),
-    bad("a third of a fen", lambda: xlsx(changed(PLAIN, 3, 7, 234.505)), "H4:sheet-decimals"),
+    bad("a third of a fen", lambda: xlsx(changed(PLAIN, 3, 7, 234.505)), "H4:cell-step"),
     bad(
         "ten thousands with too many places",
         lambda: xlsx(changed(PLAIN, 3, 7, "0.02345001万元")),
-        "H4:sheet-decimals",
+        "H4:cell-step",
     ),
     bad(
         "a month and a day that are of another month",
@@ -737,7 +737,7 @@ BAD_CELLS = (
     bad(
         "a voucher number that became a date",
         lambda: xlsx(changed(PLAIN, 3, 2, date(2026, 3, 5))),
-        "C4:sheet-turned-date",
+        "C4:sheet-cell-damaged",
     ),
     Case(
         "minus signs and brackets",

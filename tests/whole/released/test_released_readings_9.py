@@ -32,13 +32,13 @@ ENTRIES = {
     ("willow", "2026-04"): ["Barn rent 1300", "Paint -210"],
     # line-unread
     ("willow", "2026-05"): ["Hall hire 420", "Grass cutting -260"],
-    # cell-turned-date
+    # cell-damaged
     ("willow", "2026-06"): ["Water pipes -710", "Cement -480"],
-    # cell-formula-error
+    # cell-damaged
     ("willow", "2026-07"): ["Lamp posts -1150"],
-    # cell-narrow
+    # cell-damaged
     ("willow", "2026-08"): ["Notice board -390"],
-    # cell-number-cut
+    # cell-damaged
     ("willow", "2026-09"): ["Ditch clearing -820"],
     # cell-characters-lost
     ("willow", "2026-10"): ["??? -275"],

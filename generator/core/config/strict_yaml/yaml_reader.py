@@ -44,7 +44,7 @@ def read_any(text: str, known: Container[str] | None = None) -> YamlText:
             and error.problem_mark
             and "nesting depth" in str(error.problem)
         ):
-            return YamlText(None, lines, (YamlProblem("yaml-depth", error.problem_mark.line + 1),))
+            return YamlText(None, lines, (YamlProblem("yaml-syntax", error.problem_mark.line + 1),))
         return YamlText(None, lines, tuple(causes_in(text, _first_break, known)))
     if problems:
         return YamlText(None, lines, tuple(problems))
@@ -148,13 +148,13 @@ def _node_events(text: str, problems: list[YamlProblem], doubts: list[YamlProble
             if kind is not yaml.ScalarEvent:
                 depth += 1
                 if depth == _DEPTH_LIMIT:
-                    problems.append(YamlProblem("yaml-depth", _line(event)))
+                    problems.append(YamlProblem("yaml-syntax", _line(event)))
                     # Stop here: the parser's time grows with the square of the depth.
                     return events
             elif (last := event.end_mark.line) in commented or last != event.start_mark.line:
                 doubts.extend(_doubts(event, lines, scalar_lines))
             if event.tag and event.tag not in _STANDARD_TAGS:
-                problems.append(YamlProblem("yaml-tag", _line(event)))
+                problems.append(YamlProblem("yaml-anchor", _line(event)))
     # Comments rarely begin with a digit, but values such as 「#2 水泵」 do.
     doubts.extend(
         YamlProblem("yaml-comment", number + 1, {"text": lines[number].strip()})
@@ -239,7 +239,7 @@ def _key(event: Any, problems: list[YamlProblem]) -> str | None:
     else:
         is_refused = event.value == "<<" and not event.style
     if is_refused:
-        problems.append(YamlProblem("yaml-key", _line(event)))
+        problems.append(YamlProblem("yaml-anchor", _line(event)))
         return None
     key: str = event.value
     if event.style or key.isalnum():

@@ -197,16 +197,9 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
         example="election/2026-02-08.yaml 第 5 行「参加投票」 | less=参加投票 | less_count=610 | more=登记选民 | more_count=600 | round=首次投票",
     ),
     "ballots-split": Wording(
-        N_(
-            "{round}: valid ballots ({valid}) plus invalid ballots ({invalid}) do not equal the ballots returned ({returned})"
-        ),
-        N_("Check these three figures"),
-        example="election/2026-02-08.yaml 第 5 行「有效票」 | invalid=7 | returned=498 | round=首次投票 | valid=490",
-    ),
-    "ballots-votes": Wording(
-        N_("The number of votes ({votes}) is greater than the number of valid ballots ({valid})"),
-        N_("Check the vote counts"),
-        example="election/2026-02-08.yaml 第 11 行「得票」 | valid=490 | votes=491",
+        N_("{round}: {less} add up to {less_count}, but {more} is {more_count}"),
+        N_("Check these figures, and enter 0 where there were none"),
+        example="election/2026-02-08.yaml 第 5 行「有效票」 | less=有效票 ＋ 废票 | less_count=497 | more=收回选票 | more_count=498 | round=首次投票",
     ),
     "ballots-ceiling": Wording(
         N_(
@@ -225,37 +218,10 @@ ARITHMETIC_WORDING: dict[str, Wording] = {
         N_("Add the matching row, or correct the round and post"),
         example="election/2026-02-08.yaml 第 12 行「得票」 | part=职数 | post=委员 | round=另行选举",
     ),
-    "ballots-answers": Wording(
-        N_("Votes for, votes against and abstentions add up to {sum}, but there are {valid} valid ballots"),
-        N_("Check these figures"),
-        example="election/2026-02-08.yaml 第 11 行「得票」 | sum=491 | valid=490",
-    ),
-    "ballots-channels": Wording(
-        N_("{round}: {names} add up to {sum}, but {voted} people voted"),
-        N_("Check the number of voters at each polling place, and enter 0 where there were none"),
-        example="election/2026-02-08.yaml 第 5 行「本人投票」 | names=本人投票、委托投票 | round=首次投票 | sum=490 | voted=500",
-    ),
-    "ballots-proxies": Wording(
-        N_(
-            "{round}: the number of proxy votes ({proxies}) is inconsistent with the number of proxy holders ({holders}), who may cast at most {most} each"
-        ),
-        N_("Check these three figures"),
-        example="election/2026-02-08.yaml 第 5 行「委托投票」 | holders=6 | most=3 | proxies=20 | round=首次投票",
-    ),
-    "ballots-roll": Wording(
-        N_("The groups' voters add up to {sum}, but {round} has {registered} registered voters"),
-        N_("Check each group's voter list and the total number of registered voters"),
-        example="election/2026-02-08.yaml 第 15 行「本届」 | registered=600 | round=首次投票 | sum=597",
-    ),
     "votes-split": Wording(
         N_("Votes for, votes against and abstentions add up to {sum}, but {present} people were present"),
         N_("Check these four figures"),
         example="village_rules/2026.yaml 第 12 行「同意」 | present=28 | sum=29",
-    ),
-    "votes-exceed": Wording(
-        N_("The number present ({present}) is greater than the number entitled to attend ({members})"),
-        N_("Check the number present"),
-        example="village_rules/2026.yaml 第 12 行「实到」 | members=27 | present=28",
     ),
     # Relations within a row, and of a head to its lists
     "sums": Wording(

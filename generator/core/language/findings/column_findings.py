@@ -202,15 +202,6 @@ HEADINGS: dict[str, Wording] = {
         in_sheet=N_("Keep only one of the columns, or change each heading to the correct column name"),
         example="表.xlsx 第 2 行 | column=结余 | headings=J 结余、L 余额 | heading=余额 | typed=余额",
     ),
-    "sheet-accounts-mixed": Wording(
-        N_(
-            "“{account}” shares a table with another account, and it is unclear which account each amount belongs to"
-        ),
-        N_(
-            "Give each account its own columns for income, expense and balance, or keep one set of them and add an “account” column"
-        ),
-        example="表.xlsx 第 2 行 | account=现金",
-    ),
     "sheet-subsidies-mixed": Wording(
         N_("This list has two or more subsidies in separate columns"),
         N_(
@@ -310,13 +301,6 @@ HEADINGS: dict[str, Wording] = {
         NOTICE,
         example="表.xlsx | column=欠收",
     ),
-    "sheet-opening-unknown": Wording(
-        N_("The table has no “{column}”, and the previous period's closing balance is unknown"),
-        N_(
-            "Add a row above the first entry, with “Opening balance” as the description and the amount in the income column (0 if there is no balance)"
-        ),
-        example="表.xlsx 第 2 行「结余」 | column=结余",
-    ),
     "sheet-group-missing": Wording(
         N_("The sheet gives this row no group, so it is not listed under any group (rows like it: {count})"),
         N_("If these households have a group, name it in a line above their rows, or in a column of groups"),
@@ -400,13 +384,6 @@ CELL_MEANINGS: dict[str, Wording] = {
         N_("Spreadsheets drop a trailing 0, so this may be January or October"),
         N_("Write {year}-01 or {year}-10"),
         example="低保.xlsx E3「起始年月」 | year=2024",
-    ),
-    "sheet-exponent": Wording(
-        N_("“{value}” is in scientific notation and may have lost its last digits"),
-        N_(
-            "Enter the full number from the original, or format the column as a number and save the file again"
-        ),
-        example="账.csv I3「结余」 | value=4.36E+04",
     ),
     "sheet-amount-both": Wording(
         N_("This row has both income and expense"),

@@ -205,13 +205,6 @@ BOOKS: dict[str, Wording] = {
         NOTICE,
         example="账.xlsx",
     ),
-    "sheet-minus-open": Wording(
-        N_(
-            "All expenses are negative and some are marked as reversals, so it is unclear which ones are payments"
-        ),
-        N_("Write payments as positive numbers, and only reversals and refunds as negatives"),
-        example="账.xlsx",
-    ),
     "sheet-below-note": Wording(
         N_(
             "Row {above} is a note, and it is not clear whether the amounts from this row on were received or paid in this period"
@@ -348,18 +341,7 @@ BOOKS: dict[str, Wording] = {
     ),
     "sheet-transfer-open": Wording(
         N_(
-            "This entry and one in “{account}” (row {row}) have the same amount in opposite directions, apart from any interest, which looks like a transfer between accounts"
-        ),
-        N_(
-            'If so, add --map "{column}:DESCRIPTION={value}", with the description of this row in place of DESCRIPTION; if not, give its category in the same way. The answer is remembered for next month'
-        ),
-        at_desk=N_("If so, change this cell to “Internal transfer”; if not, write its category"),
-        in_sheet=N_("If so, change this cell to “Internal transfer”; if not, write its category"),
-        example="账.xlsx 第 4 行「类别」 | column=类别 | value=内部转账 | account=银行 | row=银行 6",
-    ),
-    "sheet-transfer-split": Wording(
-        N_(
-            "This entry equals the sum of several opposite entries in “{account}”, starting at row {row}, which looks like a transfer between accounts"
+            "This entry is matched by one or more opposite entries in “{account}” (from row {row}), apart from any interest, which looks like a transfer between accounts"
         ),
         N_(
             'If so, add --map "{column}:DESCRIPTION={value}", with the description of this row in place of DESCRIPTION; if not, give its category in the same way. The answer is remembered for next month'
@@ -597,11 +579,6 @@ PROOFS: dict[str, Wording] = {
         in_sheet=N_("The sheet does not need to be changed; answer the question again when you submit"),
         example="表.xlsx | cell=另一张:D5",
     ),
-    "sheet-cell-unplaced": Wording(
-        N_("{cells} has content that was neither imported nor recognised"),
-        N_("Move anything that should be published into a column with a heading, and delete the rest"),
-        example="表.xlsx Sheet1 H3 | cells=H3:H5",
-    ),
     "sheet-opening-differs": Wording(
         N_("{word} is given as {stated}, but the rows start from {counted}"),
         N_("Check which figure is right and correct the other"),
@@ -637,18 +614,11 @@ PROOFS: dict[str, Wording] = {
         example="表.xlsx Sheet1 C2 | debit=借方 | credit=贷方",
     ),
     "sheet-units-differ": Wording(
-        N_("The unit here is {unit}, but the other amounts are read in {other}"),
+        N_("The amounts here would be read in {unit}, but others are read in {other}"),
         N_(
             "Write the unit into each column's heading, as in “Amount (10,000 yuan)”, and delete it elsewhere; if only this row has that unit, convert it"
         ),
         example="表.xlsx Sheet1 A9 | unit=万元 | other=元",
-    ),
-    "sheet-unit-open": Wording(
-        N_("Another column is in {unit}, but “{column}” has no unit"),
-        N_(
-            "Add “(yuan)” or “({unit})” to this heading; if the whole table is in {unit}, write “Unit: {unit}” in its title"
-        ),
-        example="表.xlsx Sheet1 D2 | column=合同价 | unit=万元",
     ),
     "sheet-entries": Wording(
         N_("The number of {side} entries is given as {stated}, but the table has {counted}"),
@@ -894,25 +864,9 @@ SHEETS: dict[str, Wording] = {
     "sheet-path-conflict": Wording(
         N_("This table was identified as “{read}”, but the folder name, file name or title says “{name}”"),
         N_(
-            "Correct the wrong name or move the file to the right folder; if neither is wrong, import this file by itself"
+            "Correct the wrong name or move the file to the right folder; if neither is wrong, state “{read}” in the title, or import this file by itself"
         ),
         example="2023/账.xlsx | name=2023 | read=2024年3月",
-    ),
-    "sheet-path-village": Wording(
-        N_(
-            "“{name}” may be another place or organisation, and the sheet does not say that it belongs to {village}"
-        ),
-        N_(
-            "If it belongs to {village}, name the village in the title or change this name; if not, remove it"
-        ),
-        example="青石村/河口/3月.xlsx | name=河口 | village=青石村",
-    ),
-    "sheet-path-period": Wording(
-        N_(
-            "It is unclear which period “{name}” refers to, and the sheet does not state that it is for {period}"
-        ),
-        N_("State the year and month in the title, or change this name"),
-        example="2023/上年12月.xlsx | name=上年12月 | period=2023年12月",
     ),
     "sheet-period-absent": Wording(
         N_("It is unclear which period this table belongs to"),
@@ -1040,9 +994,11 @@ SHEETS: dict[str, Wording] = {
     **PROOFS,
     # Rows
     "sheet-cell-outside": Wording(
-        N_("Column {letter} has no heading, but has content in {count} of the rows, starting with this one"),
-        N_("Add a heading, or delete this content"),
-        example="表.csv 第 5 行 | count=1 | letter=F",
+        N_(
+            "This cell has no heading or was not understood, so it cannot be imported; the cells below it may be the same"
+        ),
+        N_("Move anything that should be published into a column with a heading, and delete the rest"),
+        example="表.xlsx L5",
     ),
     "sheet-row-unplaced": Wording(
         N_("This row could not be classified, because only one of its cells has content"),
@@ -1105,25 +1061,6 @@ SHEETS: dict[str, Wording] = {
         N_("Open the file in WPS or Excel, press F9 to recalculate, save, then import"),
         example="表.xls 第 4 行「结余」",
     ),
-    "sheet-formula-error": Wording(
-        N_("Formula error ({value})"),
-        N_("Fix the formula, or write the number itself"),
-        example="表.xlsx 第 4 行「结余」 | value=#REF!",
-    ),
-    "sheet-narrow": Wording(
-        N_("This cell was too narrow, so only # characters were saved"),
-        N_("Widen the column in the original sheet and save again, or fill it in from the original"),
-        example="账.csv I4「支出」",
-    ),
-    "sheet-number-lost": Wording(
-        N_(
-            "This number is too long; the spreadsheet software kept only the first 15 digits and the rest are lost"
-        ),
-        N_(
-            "Set this cell's format to “Text” and type it again from the original; delete whole columns of ID or bank account numbers, which are not published"
-        ),
-        example="表.xlsx 第 4 行「备注」",
-    ),
     "sheet-amount": Wording(
         N_("“{value}” is not a number"),
         N_(
@@ -1139,15 +1076,8 @@ SHEETS: dict[str, Wording] = {
         example="债务.xlsx F3「期末余额」 | value=30.00万元 | unit=万元 | column=期末余额 | expected=元",
     ),
     "sheet-shown-otherwise": Wording(
-        N_('This cell shows "{value}", which differs from the stored value'),
-        N_(
-            'The cell\'s format scales the number, changes its sign or displays something else. Set the format to "General", check the number, then import again'
-        ),
-        example="债务.xlsx F3「期末余额」 | value=300",
-    ),
-    "sheet-number-unseen": Wording(
-        N_("This cell contains a number that is hidden by its format"),
-        N_('If it is to be published, set the format to "General"; otherwise delete the number'),
+        N_("This cell's format hides the stored number, or shows another value"),
+        N_('Set the format to "General", check the number, then import again'),
         example="债务.xlsx F3「期末余额」",
     ),
     "sheet-rounded": Wording(
@@ -1200,11 +1130,6 @@ SHEETS: dict[str, Wording] = {
         in_sheet=N_("Delete the rows that no longer apply, and remove the conditional formatting"),
         example="账.xlsx Sheet1 A4 | rows=4 | cell=Sheet1:A4 | role=entry",
     ),
-    "sheet-decimals": Wording(
-        N_("“{value}” is more precise than the smallest unit, {step}"),
-        N_("Enter a multiple of {step}; if it comes from a formula, use ROUND"),
-        example="表.xlsx 第 4 行「收入」 | step=0.01 | value=234.505",
-    ),
     "sheet-date": Wording(
         N_("“{value}” cannot be read as a date"),
         N_("Use a format such as 2026-03-05"),
@@ -1220,20 +1145,14 @@ SHEETS: dict[str, Wording] = {
         N_("Enter the date again with its year, for example 2026-03-05"),
         example="账.xlsx B4「日期」 | value=12月28日 | year=2027 | stated=2026",
     ),
-    "sheet-turned-date": Wording(
-        N_("The spreadsheet software turned this cell into a date ({value})"),
-        N_("“{column}” should be text; set this cell's format to “Text” and type it again"),
-        example="表.xlsx 第 4 行「凭证号」 | column=凭证号 | value=2026-03-05",
-    ),
-    "sheet-percent": Wording(
-        N_("“{value}” is a percentage; “{column}” should be a plain number"),
-        N_("Convert it to a plain number"),
-        example="表.xls 第 4 行「收入」 | column=收入 | value=234.5%",
-    ),
-    "sheet-yes-no": Wording(
-        N_("It is unclear whether “{value}” means yes or no"),
-        N_("Write “yes” or “no” in this cell"),
-        example="value=对",
+    "sheet-cell-damaged": Wording(
+        N_(
+            "A spreadsheet program seems to have damaged this cell: it has a formula error or only #, or a number was cut short or turned into a date"
+        ),
+        N_(
+            "Type the value again from the original. For a long number or a reference such as 3-1, first set the cell's format to “Text”"
+        ),
+        example="表.xlsx 第 4 行「凭证号」",
     ),
     # Writing the record
     "sheet-no-private-root": Wording(

@@ -76,14 +76,9 @@ RECORDS: dict[str, Wording] = {
         example="content/readme.md",
     ),
     "folder-not-village": Wording(
-        N_("There is no village.yaml in this folder, so it is not a village; its files were not read"),
-        N_("Add village.yaml (you can run cunwu new-village), or move this folder elsewhere"),
-        example="content/qingxi/he",
-    ),
-    "folder-not-township": Wording(
-        N_("There is no township.yaml in this folder, so it is not a township; its files were not read"),
-        N_("Add a township.yaml with name and code, or move this folder elsewhere"),
-        example="content/nan",
+        N_("There is no {file} in this folder, so its files were not read"),
+        N_("Add {file} (for a village, you can run cunwu new-village), or move this folder elsewhere"),
+        example="content/qingxi/he | file=village.yaml",
     ),
     "folder-name": Wording(
         N_("“{name}” cannot be used in a URL"),
@@ -132,18 +127,10 @@ RECORDS: dict[str, Wording] = {
         NOTICE,
         example="reconciled.csv 第 2 行",
     ),
-    "parties-cell": Wording(
-        N_(
-            "This cell is empty or cannot be read, so the payee, handler and approver in this row are not used"
-        ),
-        N_("Copy it from the ledger, writing dates as 2026-02-03 and amounts as 1200.50"),
-        NOTICE,
-        example="finance/2026-02.parties.csv 第 2 行「日期」",
-    ),
     "parties-unfit": Wording(
         N_("This row's payee, handler and approver do not match any ledger entry and were not used"),
         N_(
-            "Copy the number, date, description and amount from that period's ledger; if the entry no longer exists, delete this row"
+            "Copy the number, date, description and amount from that period's ledger, writing dates as 2026-02-03 and amounts as 1200.50; if the entry no longer exists, delete this row"
         ),
         NOTICE,
         example="finance/2026-02.parties.csv 第 2 行",
@@ -487,7 +474,7 @@ RECORDS: dict[str, Wording] = {
     ),
     "accounts-mixed": Wording(
         N_(
-            "The table has cash and bank columns side by side, and it is unclear which account each amount belongs to"
+            "The table has the columns of several accounts side by side, and it is unclear which account each amount belongs to"
         ),
         N_(
             "Give each account its own columns for income, expense and balance, or keep one set of them and add an “account” column"
@@ -628,8 +615,10 @@ RECORDS: dict[str, Wording] = {
         example="finance/2026-01.csv | period=2025年12月",
     ),
     "expenses-negative": Wording(
-        N_("Every expense is negative, so the balance would grow with each payment"),
-        N_("Remove the minus signs; if they are all refunds or reversals, add a “balance” column"),
+        N_("Every expense is negative, so it is unclear which ones are payments and which are refunds"),
+        N_(
+            "Write payments as positive numbers, and only reversals and refunds as negatives; if they are all refunds or reversals, add a “balance” column"
+        ),
         example="finance/2026-02.csv 第 1 行「支出」",
     ),
     "date-ambiguous": Wording(
@@ -733,33 +722,15 @@ RECORDS: dict[str, Wording] = {
         ),
         example="finance/2026-02.csv 第 5 行「摘要」 | character=U+200B",
     ),
-    "cell-turned-date": Wording(
-        N_('"{value}" seems to have been turned into a date by a spreadsheet program'),
+    "cell-damaged": Wording(
         N_(
-            '"{column}" probably originally contained a reference number such as 3-1; correct it from the original'
+            "A spreadsheet program seems to have damaged this cell: it has a formula error or only #, or a number was cut short or turned into a date"
+        ),
+        N_(
+            "Type the value again from the original. For a long number or a reference such as 3-1, first set the cell's format to “Text”"
         ),
         TEXT_DOUBT,
-        example="finance/2026-02.csv 第 5 行「凭证号」 | value=3月1日 | column=凭证号",
-    ),
-    "cell-formula-error": Wording(
-        N_('"{value}" is a spreadsheet formula error'),
-        N_("Enter the correct value from the original"),
-        TEXT_DOUBT,
-        example="finance/2026-02.csv 第 5 行「备注」 | value=#REF!",
-    ),
-    "cell-narrow": Wording(
-        N_("The cell was too narrow, so only # characters were saved"),
-        N_("Enter the correct value from the original"),
-        TEXT_DOUBT,
-        example="finance/2026-02.csv 第 5 行「备注」",
-    ),
-    "cell-number-cut": Wording(
-        N_(
-            "This number is too long; the spreadsheet software kept only the first 15 digits and the rest are lost"
-        ),
-        N_("Enter it again from the original"),
-        TEXT_DOUBT,
-        example="finance/2026-02.csv 第 5 行「凭证号」",
+        example="finance/2026-02.csv 第 6 行「凭证号」",
     ),
     "cell-characters-lost": Wording(
         N_("Some characters in this cell were lost and replaced by question marks, boxes or garbled text"),
@@ -872,8 +843,10 @@ RECORDS: dict[str, Wording] = {
         example="notice/2026-02-20.yaml 第 3 行 | key=标题",
     ),
     "yaml-anchor": Wording(
-        N_("YAML anchors and aliases (& and *) are not allowed"),
-        N_("Write out the content; put content beginning with & or * in quotation marks"),
+        N_(
+            "YAML anchors, aliases, tags and merge keys (&, *, ! and <<) are not allowed, and a key must be text"
+        ),
+        N_("Write out the content as “name: value”; put content beginning with &, * or ! in quotation marks"),
         example="notice/2026-02-20.yaml 第 3 行",
     ),
     "yaml-documents": Wording(
@@ -881,11 +854,6 @@ RECORDS: dict[str, Wording] = {
         N_(
             "If it is part of the text, indent it to match; if these are two records, split them into two files"
         ),
-        example="notice/2026-02-20.yaml 第 3 行",
-    ),
-    "yaml-tag": Wording(
-        N_("YAML tags (beginning with !) are not allowed"),
-        N_("Delete it; put content beginning with ! in quotation marks"),
         example="notice/2026-02-20.yaml 第 3 行",
     ),
     "yaml-table": Wording(
@@ -900,16 +868,6 @@ RECORDS: dict[str, Wording] = {
             "If it is only a remark, begin its line with “#”"
         ),
         example="finance/2026-03.yaml 第 3 行",
-    ),
-    "yaml-depth": Wording(
-        N_("The content is nested too deeply"),
-        N_("Check the indentation"),
-        example="notice/2026-02-20.yaml 第 4 行",
-    ),
-    "yaml-key": Wording(
-        N_("The field name must be text"),
-        N_("Write it as “name: value”"),
-        example="notice/2026-02-20.yaml 第 4 行",
     ),
     "document-empty": Wording(
         N_("The content is empty, or its layout was not understood"),
@@ -1175,26 +1133,12 @@ RECORDS: dict[str, Wording] = {
     ),
     # Tables against the ledger. These are for the clerk, and no page shows them.
     "link-unknown": Wording(
-        N_('No published record matches "{link}"'),
+        N_("“{link}” matches no published record, or more than one"),
         N_(
-            "Check the reference, which should have the number of a contract, a project or a voucher, such as 2024-03. If that table has not been submitted yet, submit it"
+            "Cite a contract, project or voucher by its type and number, such as “contract 2024-03”, and a meeting by its date. Submit the record if it is missing, and give records of one kind different numbers"
         ),
         CONDUCT,
         example="finance/2026-07.csv 第 3 行「关联」 | link=合同 2024-30",
-    ),
-    "link-ambiguous": Wording(
-        N_('More than one record has the number "{link}"'),
-        N_(
-            "Prefix the number with its type (contract or project), and give records of one kind different numbers"
-        ),
-        CONDUCT,
-        example="finance/2026-07.csv 第 3 行「关联」 | link=2026-02",
-    ),
-    "link-no-meeting": Wording(
-        N_('No published meeting minutes match "{link}"'),
-        N_("Write the date of the meeting, such as 2026-03-28, or submit its minutes"),
-        CONDUCT,
-        example="finance/2026-07.csv 第 3 行「决议」 | link=2026-03-29",
     ),
     "ledger-differs": Wording(
         N_(
@@ -1260,11 +1204,6 @@ RECORDS: dict[str, Wording] = {
         example="finance/2026-10.csv 第 3 行「类别」 | category=租赁收入",
     ),
     # The register
-    "register-item": Wording(
-        N_("There is no disclosure item called “{value}”"),
-        N_("Write the name of the item: {titles}"),
-        example="publications.csv 第 7 行「项目」 | value=通知 | titles=财务收支、补贴发放、通知公告……",
-    ),
     "register-stray": Wording(
         N_("{item} {period} is registered, but there is no such file"),
         N_(

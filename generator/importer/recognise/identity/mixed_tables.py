@@ -35,10 +35,8 @@ def mixed_columns(
     """Return a finding at each heading of an account or a subsidy that shares its table with another."""
     findings = category_sums(grid, headings, vocabulary, reporter)
     for heading in headings:
-        for account, label in _accounts(grid, heading, vocabulary).items():
-            findings.append(
-                reporter.finding("sheet-accounts-mixed", heading.row, label.column, account=account)
-            )
+        for label in _accounts(grid, heading, vocabulary).values():
+            findings.append(reporter.finding("accounts-mixed", heading.row, label.column))
     if not findings:
         for row in range(min(len(grid.rows), TITLE_ROWS)):
             for depth in (1, 2):

@@ -26,9 +26,9 @@ from generator.read.formats.cells.book_names import other_name, own_name, withou
 from generator.read.formats.cells.damaged_text import (
     FORMULA,
     UNSEEN,
-    damage_of,
     has_traces,
     holds_numbers,
+    is_mangled,
 )
 from generator.read.formats.cells.date_parser import (
     YearMissingError,
@@ -106,10 +106,8 @@ def read_cell(cell: Cell, column: Field, options: ParseOptions, factor: Decimal 
             return ""
         case Kind.UNCOUNTED:
             return CellProblem("sheet-formula-uncounted")
-        case Kind.ERROR:
-            return CellProblem("sheet-formula-error", cell.text)
-        case Kind.LOST:
-            return CellProblem("sheet-number-lost")
+        case Kind.ERROR | Kind.LOST:
+            return CellProblem("sheet-cell-damaged")
     if cell.text.strip() and cell.text.strip() in column.missing_values:
         return ""
     if cell.number is not None and "decimalChar" in column.descriptor:
@@ -119,15 +117,11 @@ def read_cell(cell: Cell, column: Field, options: ParseOptions, factor: Decimal 
         if FORMULA.match(cell.text):
             message_args = {"start": cell.text[0].strip() or "Tab"}
             return CellProblem("cell-formula", facts=message_args)
-        if column.is_numeric and is_cut_short(cell.text):
-            return CellProblem("sheet-exponent", cell.text)
-        if is_lost(cell.text):
-            return CellProblem("sheet-number-lost")
-        damage = damage_of(cell.text.strip(), column) if has_traces(cell.text.strip()) else None
-        if damage is not None and damage.refusal:
-            return CellProblem(damage.refusal, cell.text)
+        is_cut = is_lost(cell.text) or (column.is_numeric and is_cut_short(cell.text))
+        if is_cut or (has_traces(cell.text.strip()) and is_mangled(cell.text.strip(), column)):
+            return CellProblem("sheet-cell-damaged")
         if cell.stored is not None and not cell.text:
-            return CellProblem("sheet-number-unseen")
+            return CellProblem("sheet-shown-otherwise")
     result = _READERS[column.type](cell, column, options, factor)
     invisible = UNSEEN.search(cell.text) if isinstance(result, CellProblem) else None
     if invisible is None:
@@ -173,7 +167,7 @@ def _read_number(cell: Cell, column: Field, options: ParseOptions, factor: Decim
     if cell.stored:
         differs = not has_unit and number * scale != cell.stored
         if differs or not number:
-            return CellProblem("sheet-shown-otherwise", cell.text)
+            return CellProblem("sheet-shown-otherwise")
     if options.keeps_plain and scale == 1 and is_plain_decimal(cell.text.strip()):
         return cell.text.strip()
     result = written(number * scale, column)
@@ -182,7 +176,7 @@ def _read_number(cell: Cell, column: Field, options: ParseOptions, factor: Decim
         result = _as_displayed(cell, number * scale, scale, column) or result
     if result is None:
         step = _ONE if column.type == "integer" else column.step
-        return CellProblem("sheet-decimals", cell.text, {"step": step})
+        return CellProblem("cell-step", cell.text, {"step": step})
     return result
 
 
@@ -200,8 +194,6 @@ def _number_in_text(
     unit = "" if is_money(column) else normalise_label(column.unit) or measure
     has_unit = bool(unit) and (figure + measure).endswith(unit)
     text = (figure + measure).removesuffix(unit) if has_unit else written_out
-    if normalise_label(text).endswith("%"):
-        return CellProblem("sheet-percent", cell.text)
     amount = read_amount(text)
     if amount is None or (amount.has_unit and not is_money(column)):
         return _not_a_number(cell, column)
@@ -311,7 +303,7 @@ def _read_boolean(cell: Cell, column: Field, options: ParseOptions, factor: Deci
     words = {"是": "true", "有": "true", "√": "true", "true": "true", "yes": "true"}
     words |= {"否": "false", "无": "false", "×": "false", "false": "false", "no": "false"}
     standard = words.get(normalise_label(cell.text).lower())
-    return CellProblem("sheet-yes-no", cell.text) if standard is None else standard
+    return standard or CellProblem("cell-type", cell.text, {"expected": _("yes or no"), "example": ""})
 
 
 def _read_text(cell: Cell, column: Field, options: ParseOptions, factor: Decimal | None) -> Answer:
@@ -331,7 +323,7 @@ def _read_text(cell: Cell, column: Field, options: ParseOptions, factor: Decimal
             return CellProblem("sheet-month-unsure", cell.text, {"year": cell.text[:4]})
     is_right = re.fullmatch(pattern, text) if pattern else _holds_dates(column)
     if cell.kind is Kind.DAY and not is_right:
-        return CellProblem("sheet-turned-date", cell.text)
+        return CellProblem("sheet-cell-damaged")
     return text
 
 

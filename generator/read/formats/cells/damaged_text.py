@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
-from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
@@ -104,20 +102,6 @@ def _is_mojibake(text: str) -> bool:
     return False
 
 
-class DamageRule(NamedTuple):
-    """One kind of damage.
-
-    ``code`` is the warning for a stored record. ``refusal`` is the error during an import, while the clerk
-    can still fix the cell; "" accepts the cell with the warning. ``trace`` is a prefilter that matches part
-    of every damaged text; ``is_damaged`` then decides from the cell and its column.
-    """
-
-    code: str
-    refusal: str
-    trace: str
-    is_damaged: Callable[[str, Field], bool]
-
-
 _MONTHS = "Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec"
 _DAY = (
     r"(?:[12][0-9]{3}年)?[0-9]{1,2}月(?:[0-9]{1,2}日)?|[12][0-9]{3}/[0-9]{1,2}/[0-9]{1,2}"
@@ -139,34 +123,20 @@ def holds_numbers(field: Field) -> bool:
     return bool(is_numbered) and _DATE_HEADING.search(field.name) is None
 
 
-def _is_code_turned_into_date(text: str, field: Field) -> bool:
-    return field.type == "string" and holds_numbers(field) and re.fullmatch(_DAY, text) is not None
+def is_mangled(text: str, field: Field) -> bool:
+    """Return whether a spreadsheet left an error, ###, a cut number or a date in place of a cell's value."""
+    if re.fullmatch(f"{_ERROR}|{_NARROW}", text):
+        return True
+    if field.type != "string":
+        return False
+    is_turned_date = re.fullmatch(_DAY, text) is not None and holds_numbers(field)
+    return is_turned_date or re.fullmatch(_CUT_NUMBER, text) is not None
 
 
-def _is_error(text: str, field: Field) -> bool:
-    return re.fullmatch(_ERROR, text) is not None
-
-
-def _is_too_narrow(text: str, field: Field) -> bool:
-    return re.fullmatch(_NARROW, text) is not None
-
-
-def _is_cut_number(text: str, field: Field) -> bool:
-    return field.type == "string" and re.fullmatch(_CUT_NUMBER, text) is not None
-
-
-def _has_lost_characters(text: str, field: Field) -> bool:
-    return has_lost_characters(text)
-
-
-RULES: tuple[DamageRule, ...] = (
-    DamageRule("cell-turned-date", "sheet-turned-date", rf"^(?:{_DAY})$", _is_code_turned_into_date),
-    DamageRule("cell-formula-error", "sheet-formula-error", rf"^{_ERROR}$", _is_error),
-    DamageRule("cell-narrow", "sheet-narrow", rf"^{_NARROW}$", _is_too_narrow),
-    DamageRule("cell-number-cut", "sheet-number-lost", rf"^(?:{_CUT_NUMBER})$", _is_cut_number),
-    DamageRule("cell-characters-lost", "", TRACE, _has_lost_characters),
+_TRACES = (
+    lazy_regex(rf"^(?:{_DAY}|{_ERROR}|{_NARROW}|{_CUT_NUMBER})$", re.MULTILINE),
+    lazy_regex(TRACE, re.MULTILINE),
 )
-_TRACES = tuple(lazy_regex(rule.trace, re.MULTILINE) for rule in RULES)
 
 
 def has_traces(text: str) -> bool:
@@ -174,9 +144,11 @@ def has_traces(text: str) -> bool:
     return any(trace.search(text) for trace in _TRACES)
 
 
-def damage_of(text: str, field: Field) -> DamageRule | None:
-    """Return the rule by which ``text`` is damaged in the column ``field``, or None."""
-    return next((rule for rule in RULES if rule.is_damaged(text, field)), None)
+def damage_of(text: str, field: Field) -> str | None:
+    """Return the code of the doubt about a damaged ``text`` in the column ``field``, or None."""
+    if is_mangled(text, field):
+        return "cell-damaged"
+    return "cell-characters-lost" if has_lost_characters(text) else None
 
 
 def without_unseen(text: str) -> str:

@@ -14,7 +14,7 @@ from typing import Protocol
 from generator.core.language import N_, _, translate_message
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.column_mapping import ColumnMapping
-from generator.read.formats.cells.grid import Grid, column_name, text_cell
+from generator.read.formats.cells.grid import Grid, text_cell
 from generator.read.formats.cells.header_names import SINGLE_AMOUNT, Vocabulary, is_serial
 from generator.read.formats.cells.normalise_label import normalise_label, readable_label, without_brackets
 from generator.read.formats.cells.row_words import proposed_role
@@ -331,7 +331,7 @@ def report_unheaded(draft: BlockDraft) -> None:
         rows = [row for row in rows if sum(not cell.is_blank for cell in grid.rows[row]) > 1]
         rows = [row for row in rows if not is_foot_row(grid, row) and not _is_label(draft, row, column)]
         if rows:
-            draft.report("sheet-cell-outside", rows[0], column, count=len(rows), letter=column_name(column))
+            draft.report("sheet-cell-outside", rows[0], column)
 
 
 def _is_label(draft: BlockDraft, row: int, column: int) -> bool:

@@ -194,9 +194,12 @@ def _beside_ten_thousands(
     limit = _SMALL * max(map(largest, headed))
     for column in money:
         if column.factor is None and "元" not in column.heading and 0 < largest(column) < limit:
-            message_args = {"column": column.field.name, "unit": unit_called(headed[0].factor or Decimal(1))}
+            message_args = {
+                "unit": unit_called(Decimal(1)),
+                "other": unit_called(headed[0].factor or Decimal(1)),
+            }
             row = table.heading.row + table.heading.depth - 1
-            yield reporter.finding("sheet-unit-open", row, column.index, **message_args)
+            yield reporter.finding("sheet-units-differ", row, column.index, **message_args)
 
 
 def _mentions(texts: Sequence[MoneyText]) -> list[_Mention]:

@@ -115,7 +115,7 @@ def _interpret_signs(
     if not (signs or may_guess):
         return "expenses-negative" if len(negative) == len(amounts) and len(entries) > 1 else "", []
     if not signs and reversals.intersection(negative):
-        return "sheet-minus-open", []
+        return "expenses-negative", []
     return "sheet-minus-dropped", [*entries, *(row for row in negative if total_word(cells[row]))]
 
 

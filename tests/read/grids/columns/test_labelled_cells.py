@@ -14,7 +14,7 @@ ROWS = HEADER + "2026-11-05,Hall hire,400,\n"
 CASH_OCTOBER = "Account: Cash\n" + HEADER + "2026-10-01,Opening balance,52000,\n"
 ENTRIES = "entries:\n  - {date: 2026-11-05, description: Hall hire, income: 400}\n"
 # A new book needs an opening balance.
-ASKS_FOR_OPENING = (["opening-missing"], ["sheet-opening-unknown"])
+ASKS_FOR_OPENING = (["opening-missing"], ["opening-missing"])
 
 
 @pytest.mark.parametrize("read", [committed, imported])
