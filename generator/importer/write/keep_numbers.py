@@ -12,7 +12,7 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.values.item import DisclosureItem, Field
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.staging.import_target import path_of
-from generator.importer.staging.stored_rows import spelt_like, stored_rows
+from generator.importer.staging.stored_rows import stored_rows
 from generator.importer.write.keep_parties import names_beside
 from generator.importer.write.paired_rows import paired_rows
 
@@ -42,7 +42,7 @@ def with_kept_numbers(
         return draft
     key = schema.field_named(schema.primary_key[0])
     before = stored_rows(content, config.display_path(path), draft.village, config) or []
-    after = spelt_like(before, draft.rows, schema)
+    after = draft.rows
     index = schema.fields.index(key)
     old, new = ([row[index] for row in rows] for rows in (before, after))
     if not _are_numbers(old) or not _are_numbers(new) or not _is_row_counter(draft.item, key, new):

@@ -2,17 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from operator import eq
 
-from generator.compare.changes.rows.renumbered_rows import RowMatching
-from generator.compare.changes.rows.text_table import normalise_number
 from generator.core.values.item import DisclosureItem, Field
 from generator.importer.staging.table_csv import Row
 from generator.importer.write.keep_parties import Names
-
-# How many rows between the same neighbours are compared with each other; keeps the work linear.
-_SEARCH_WINDOW = 20
+from generator.read.editing.continued_rows import ContinuedRows
+from generator.read.editing.pairing import comparable_row
+from generator.read.tables.row_matching import RowMatching
 
 
 def paired_rows(
@@ -31,12 +29,10 @@ def paired_rows(
         is_ignored = column is key or column.is_optional or column.is_derived or column.role == "balance"
         if not is_ignored:
             compared.append(column)
-    # The columns in which two different rows seldom agree.
-    distinctive = [index for index, column in enumerate(compared) if "enum" not in column.constraints]
     # The two placeholders differ, so that rows never match merely because both name nobody.
     old = _comparable_rows(item, compared, before, names[0], nobody="")
     new = _comparable_rows(item, compared, after, names[1], nobody=" ")
-    pairing = RowMatching(old, new)
+    pairing = ContinuedRows(compared, old, new)
     if is_own_file:
         position = schema.fields.index(key)
         numbered = {row[position]: index for index, row in enumerate(before)}
@@ -49,25 +45,11 @@ def paired_rows(
         pairing.pair(
             (new_index, old_index)
             for new_index, old_index in same.items()
-            if 2 * _agreement(old[old_index], new[new_index], distinctive) > 1
+            if 2 * pairing.agreement(new_index, old_index) > 1
         )
     if item.is_ledger:
         _pair_like_entries(pairing, compared, has_parties=all(names))
-    all_columns = range(len(compared))
-    # The column that says who or what a row is about. A person's name is better evidence than the row's
-    # position in the table, and a description is worse.
-    subject = [
-        position for role in ("person", "lead") for position in all_columns if compared[position].role == role
-    ][:1]
-    pairing.pair_equal(all_columns)
-    for changed in (position for position in all_columns if subject and position not in subject):
-        pairing.pair_equal([position for position in all_columns if position != changed])
-    if subject and schema.name_of("person"):
-        pairing.pair_equal(subject)
-    pairing.pair(_similar_neighbours(old, new, pairing.pairs, distinctive))
-    if subject:
-        pairing.pair_equal(subject)
-    return pairing.pairs
+    return pairing.complete()
 
 
 def _comparable_rows(
@@ -79,31 +61,15 @@ def _comparable_rows(
     nobody: str,
 ) -> dict[int, Row]:
     """Return the ``compared`` cells of each row, followed by all its parties and by its payee alone."""
-    positions = [(item.schema.fields.index(column), column.is_numeric) for column in compared]
+    columns = [column.name for column in item.schema.fields]
     comparable = {}
     for index, row in enumerate(rows):
-        cells = (
-            normalise_number(row[position]) if is_number else row[position]
-            for position, is_number in positions
-        )
+        cells = comparable_row(compared, dict(zip(columns, row, strict=True)))
         names = parties.get(index, ())
         everyone = "\n".join(names).strip()
         payee = "".join(names[:1]).strip()
         comparable[index] = (*cells, everyone or nobody, payee or nobody)
     return comparable
-
-
-def _similar_neighbours(
-    old: Mapping[int, Row], new: Mapping[int, Row], pairs: dict[int, int], distinctive: Sequence[int]
-) -> list[tuple[int, int]]:
-    """Return unpaired rows (new, old) in about the same position that agree at least by half, best first."""
-    in_place = sorted(
-        (-share, index, former)
-        for index, formers in _neighbours(len(old), len(new), pairs)
-        for former in formers
-        if 2 * (share := _agreement(old[former], new[index], distinctive)) >= 1
-    )
-    return [(index, former) for _share, index, former in in_place]
 
 
 def _pair_like_entries(pairing: RowMatching, fields: Sequence[Field], *, has_parties: bool) -> None:
@@ -145,29 +111,3 @@ def _pair_like_entries(pairing: RowMatching, fields: Sequence[Field], *, has_par
 def _are_renumbered(old: list[Row], new: list[Row]) -> bool:
     """Return whether equal entries are as many as before, under other vouchers."""
     return 1 < len(old) == len(new) and set(old) != set(new)
-
-
-def _neighbours(old: int, new: int, pairs: dict[int, int]) -> Iterator[tuple[int, list[int]]]:
-    """Yield each new row left over, with the old ones left over that stood about where it stands."""
-    taken = set(pairs.values())
-    gaps: dict[int, list[int]] = {}
-    above = -1
-    for former in range(old):
-        if former in taken:
-            above = former
-        else:
-            gaps.setdefault(above, []).append(former)
-    above = -1
-    step = 0
-    for index in range(new):
-        if index in pairs:
-            above = pairs[index]
-            step = 0
-        else:
-            yield index, gaps.get(above, [])[max(0, step - _SEARCH_WINDOW) : step + _SEARCH_WINDOW]
-            step += 1
-
-
-def _agreement(first: Row, other: Row, columns: Sequence[int]) -> float:
-    filled = [column for column in columns if first[column] or other[column]]
-    return sum(first[column] == other[column] for column in filled) / len(filled) if filled else 0

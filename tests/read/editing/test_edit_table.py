@@ -208,6 +208,19 @@ def test_the_comments_of_a_yaml_entry_move_with_it():
     assert edited(YAML, lambda rows: rows.insert(0, rows.pop(1))) == first + cash + water + rent + paper
 
 
+def test_a_renumbered_entry_keeps_its_comment_when_its_date_and_amount_change():
+    def change(rows: Rows) -> None:
+        del rows[0]
+        rows[0].update(序号="001", 日期="2026-10-07", 支出="12")
+        rows[1].update(序号="002")
+
+    comment, entry = edited(YAML, change).splitlines()[1:3]
+
+    assert comment == "# paid in cash"
+    assert "2026-10-07" in entry
+    assert "Folder: red" in entry
+
+
 def test_text_with_yaml_syntax_stays_text():
     assert edited(YAML, setting(2, 摘要="A4: 2, #3")) == YAML.replace("Paper", '"A4: 2, #3"')
 

@@ -10,8 +10,8 @@ from collections import Counter
 from collections.abc import Mapping
 
 from generator.compare.changes.books.book_rows import BookName, BookRow, FiledBook
-from generator.compare.changes.rows.renumbered_rows import RowMatching
 from generator.core.values.item import TableSchema
+from generator.read.tables.row_matching import RowMatching
 
 Books = Mapping[BookName, FiledBook]
 

@@ -6,13 +6,13 @@ edited. A "step" is such a shift of a row's number. The column with the role "le
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from generator.compare.changes.rows.running_numbers import read_running_number, step_between
-from generator.compare.changes.rows.text_table import Row
 from generator.core.values.item import TableSchema
 from generator.read.formats.cells.units import money_factor
+from generator.read.tables.row_matching import Row, RowMatching, cells_in
 
 # Unrelated rows often have equal values in columns with these roles, so a match there proves little.
 _GROUPING_ROLES = ("entity", "account", "category")
@@ -59,59 +59,6 @@ def pair_rows(
     pairing.pair_in_place(numbers, len(new) - len(old) if is_gapless else 0)
     pairs = [(old[former], new[index]) for index, former in pairing.pairs.items()]
     return {} if len(new) == len(numbers) and pairing.is_by_chance(pairs) else pairing.pairs
-
-
-def _cells(row: Row, columns: Sequence[int]) -> Row:
-    return tuple(row[column] for column in columns)
-
-
-class RowMatching:
-    """The state of matching rows. ``pairs`` maps new indexes to old; ``old`` and ``new`` are unmatched."""
-
-    def __init__(self, old: Mapping[int, Row], new: Mapping[int, Row]) -> None:
-        self.old = dict(old)
-        self.new = dict(new)
-        self.pairs: dict[int, int] = {}
-
-    def pair(self, candidates: Iterable[tuple[int, int]]) -> None:
-        """Accept each (new index, old index) candidate whose rows are both still unmatched."""
-        for index, former in candidates:
-            if index in self.new and former in self.old:
-                self.pairs[index] = former
-                del self.new[index], self.old[former]
-
-    def groups(self, columns: Sequence[int]) -> Iterable[tuple[list[int], list[int]]]:
-        """Return the unmatched (old, new) row indexes, grouped by their values in ``columns``."""
-        groups: dict[Row, tuple[list[int], list[int]]] = {}
-        for side, rows in enumerate((self.old, self.new)):
-            for index, row in rows.items():
-                groups.setdefault(_cells(row, columns), ([], []))[side].append(index)
-        return groups.values()
-
-    def pair_equal(self, columns: Sequence[int], among: Container[int] | None = None) -> None:
-        """Pair, in order, the rows that are equal in ``columns``. ``among`` restricts the new rows."""
-        for before, after in self.groups(columns):
-            self.pair(
-                zip((index for index in after if among is None or index in among), before, strict=False)
-            )
-
-    def pair_edited(self, matter: Sequence[int], label: Sequence[int], text_columns: Sequence[int]) -> None:
-        """Pair similar rows that were edited in place, before matching by content can confuse them.
-
-        A corrected amount may happen to equal the old amount of a similar row, or two amounts may have been
-        swapped. So rows that are equal in the columns ``matter`` are paired in order if their ``label``
-        columns are unchanged, and at least one of them has an old row's content. The exception is a group in
-        which most, but not all, of the content (``text_columns``) reappears, which suggests that the rows
-        have shifted.
-        """
-        for before, after in self.groups(matter):
-            old = [self.old[index] for index in before]
-            new = [self.new[index] for index in after]
-            known = {_cells(row, text_columns) for row in old}
-            moved = sum(_cells(row, text_columns) in known for row in new)
-            has_same_labels = [_cells(row, label) for row in old] == [_cells(row, label) for row in new]
-            if moved and (2 * moved <= len(after) or moved == len(after)) and has_same_labels:
-                self.pair(zip(after, before, strict=True))
 
 
 class _NumberedPairing(RowMatching):
@@ -167,7 +114,7 @@ class _NumberedPairing(RowMatching):
         """
         entries = [(old, new) for old, new in pairs if self._has_money(new) or not self.in_role("balance")]
         columns = self.content_columns
-        if any(_cells(old, columns) == _cells(new, columns) for old, new in entries):
+        if any(cells_in(old, columns) == cells_in(new, columns) for old, new in entries):
             return False
         alike = sum(self._shared(old, new) != self.in_role("date") for old, new in entries)
         # The opening balance rows of several accounts count as one row.
