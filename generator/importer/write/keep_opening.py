@@ -7,7 +7,7 @@ removed row.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from decimal import Decimal
 
@@ -32,15 +32,20 @@ def with_opening_as_stored(draft: ParsedTable, config: CountyConfig) -> ParsedTa
     schema = draft.item.schema
     first_rows = _first_rows(draft.records, schema)
     stored_rows = _first_rows(stored.records, schema)
-    if len(first_rows) > 1 or len(stored_rows) > 1:
-        return _with_rows_of_books(draft, first_rows, stored_rows)
-    first = draft.records[0]
-    first_stored = stored.records[0]
-    if stored.states_opening and not first_stored.is_opening:
-        return _without_opening_row(draft)
-    if stored.states_opening or not first_stored.is_opening or first.is_opening or draft.opening is None:
-        return draft
-    return with_records(draft, [_opening_row(draft, first, first_stored, draft.opening), *draft.records])
+    is_one_book = len(first_rows) == len(stored_rows) == 1
+    if is_one_book and stored.states_opening:
+        return draft if stored.records[0].is_opening else _without_opening_row(draft)
+    rows = []
+    for book, first in first_rows.items():
+        # A single book is the stored one under any name.
+        stored_row = stored.records[0] if is_one_book else stored_rows.get(book)
+        if first.is_opening or stored_row is None or not stored_row.is_opening:
+            continue
+        opening = draft.opening if is_one_book else stated_opening(draft, first)
+        # A sheet with several books may state the sum of their openings.
+        if opening is not None and (is_one_book or opening == first.balance_before):
+            rows.append(_opening_row(draft, first, stored_row, opening))
+    return with_records(draft, [*rows, *draft.records]) if rows else draft
 
 
 def _first_rows(records: Sequence[Record], schema: TableSchema) -> dict[Series, Record]:
@@ -50,22 +55,6 @@ def _first_rows(records: Sequence[Record], schema: TableSchema) -> dict[Series, 
         book = tuple(record.cells[field.name] or field.default for field in schema.book_fields)
         rows.setdefault(book, record)
     return rows
-
-
-def _with_rows_of_books(
-    draft: ParsedTable, first_rows: Mapping[Series, Record], stored_rows: Mapping[Series, Record]
-) -> ParsedTable:
-    """Give each book its stored opening row, if its own sheet states the opening apart from the rows."""
-    rows = []
-    for book, first in first_rows.items():
-        stored_row = stored_rows.get(book)
-        if first.is_opening or stored_row is None or not stored_row.is_opening:
-            continue
-        opening = stated_opening(draft, first)
-        # A sheet with several books may state the sum of their openings.
-        if opening is not None and first.balance == opening + first.net_amount:
-            rows.append(_opening_row(draft, first, stored_row, opening))
-    return with_records(draft, [*rows, *draft.records]) if rows else draft
 
 
 def _opening_row(draft: ParsedTable, first: Record, stored_row: Record, opening: Decimal) -> Record:
