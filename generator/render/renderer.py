@@ -110,7 +110,7 @@ class Renderer:
             extensions=["jinja2.ext.i18n", EnglishMessages],
         )
         self._environment.bytecode_cache = TemplateCache(self._environment)
-        self._environment.install_gettext_callables(  # type: ignore[union-attr]
+        self._environment.install_gettext_callables(  # type: ignore[attr-defined]
             translate_message,
             lambda singular, _plural, count: translate_counted(singular, count),
             newstyle=True,
