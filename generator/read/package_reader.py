@@ -53,7 +53,7 @@ from generator.read.folders.stored_files import (
     item_of_path,
     precedence,
 )
-from generator.read.formats.decode_text import GB18030, decode
+from generator.read.formats.decode_text import CODE_PAGES, decode
 from generator.read.formats.yaml_table import yaml_table
 from generator.read.registers.commitment_file import read_commitment, read_salt, with_schema_names
 from generator.read.registers.held_displays import with_holds
@@ -69,9 +69,9 @@ from generator.read.stored.exact_keys import (
 )
 from generator.read.stored.reading_options import reading_options
 from generator.read.tables.csv_file import decode_csv, read_as_shown, read_csv
+from generator.read.tables.doubtful_encodings import without_doubtful_encoding
 from generator.read.tables.published_rows import QUESTIONS_ON_ROWS, was_asked
 from generator.read.tables.table_reader import TableReader
-from generator.read.tables.tied_files import without_new_tie
 from generator.read.tables.unpaid_rows import with_unpaid_questions
 
 if TYPE_CHECKING:
@@ -138,7 +138,7 @@ class PackageReader:
             findings += copies
         resources, overlaps = without_overlaps(resources, self._shown.online)
         findings += overlaps
-        resources = self._without_new_ties(self._as_shown(resources, listing.files), listing.files)
+        resources = self._check_encodings(self._as_shown(resources, listing.files), listing.files)
         resources = [self._with_meaning(record, listing) for record in resources]
         resources = [self._with_questions(record, resources, mapping_errors) for record in resources]
         publications, register_findings, register = self._read_register(listing)
@@ -364,12 +364,14 @@ class PackageReader:
         edition = self._shown.first_reader(resource.unique_path, resource.sha256)
         return reading_options(edition).has_earlier_units
 
-    def _without_new_ties(self, resources: list[Resource], files: Sequence[SourceFile]) -> list[Resource]:
-        """Return ``resources``, with an error for each new file whose encoding is ambiguous."""
+    def _check_encodings(self, resources: list[Resource], files: Sequence[SourceFile]) -> list[Resource]:
+        """Return ``resources``, with an error for each new file whose encoding is in doubt."""
         for index, resource in enumerate(resources):
-            if resource.encoding == GB18030:
+            if resource.encoding in CODE_PAGES:
                 content = _content(next(file for file in files if file.display_path == resource.path))
-                resources[index] = without_new_tie(resource, content, self._shown)
+                resources[index] = without_doubtful_encoding(
+                    resource, content, self._shown, self._config.settings
+                )
         return resources
 
     def _read_register(self, listing: VillageFiles) -> tuple[tuple[Publication, ...], list[Finding], bytes]:

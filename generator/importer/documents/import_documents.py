@@ -68,8 +68,10 @@ from generator.read.documents.document_yaml import (
 )
 from generator.read.folders.find_files import County
 from generator.read.folders.stored_files import format_of, record_stem
+from generator.read.formats.decode_text import decode, is_foreign
 from generator.read.formats.office.text_blocks import Block
 from generator.read.grids.cell_findings import CellFinding
+from generator.read.tables.csv_file import encoding_finding
 from generator.subjects.rules.edition import RULES
 
 if TYPE_CHECKING:
@@ -284,6 +286,9 @@ def _read_and_identify(file: str, content: bytes, sheet: str, run: DocumentImpor
         blocks = read_source(file, content, sheet)
     except SourceError as problem:
         raise _refusal("document-unread", file, reason=str(problem).rstrip("。")) from None
+    decoded = decode(content)
+    if decoded and is_foreign(decoded.encoding, run.config.settings) and not run.options.has_own_files:
+        raise _RefusedError([encoding_finding(content, file)])
     requested = run.options.files.get(file, run.options.asked)
     index = run.county_index
     name, named_village = identify_document(file, blocks, index)

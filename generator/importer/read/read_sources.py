@@ -25,8 +25,9 @@ from generator.importer.recognise.trial_sheets import TrialSheet
 from generator.importer.workbooks.open_file import holds_anything, open_workbook
 from generator.read.formats.cells.grid import Grid, Workbook
 from generator.read.formats.cells.row_words import Role
-from generator.read.formats.decode_text import decode_or_none, encoded_like
+from generator.read.formats.decode_text import decode_or_none, encoded_like, is_foreign
 from generator.read.grids.cell_findings import CellFinding
+from generator.read.tables.csv_file import encoding_finding
 
 _SUBSIDY = "subsidy"
 
@@ -71,6 +72,9 @@ def _open(file: str, content: bytes, run: ImportRun) -> Workbook:
         content = encoded_like(text, content)
     payments = _yaml_payments(file, content, run)
     workbook, findings = (payments, []) if payments else open_workbook(content, file)
+    if is_foreign(workbook.form, run.config.settings) and not run.options.has_own_files:
+        workbook = Workbook(file, "")
+        findings = [CellFinding(encoding_finding(content, file))]
     if workbook.form:
         run.report.forms[file] = workbook.form
     run.report.workbooks[file] = workbook

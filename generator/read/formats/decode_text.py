@@ -2,6 +2,10 @@
 
 UTF-8 is the format. The encoding of any other file is a guess, which charset-normalizer makes.
 
+A new record must have one reading, in an encoding that is not ``is_foreign`` to the county. The library alone
+accepts files that mix two encodings, and refuses short lists of Chinese names, so ``_code_page_readings``
+corrects both.
+
 A guard searches all of the ``searchable_texts``. Code that rewrites a file calls ``encoded_like``, which
 falls back to UTF-8 rather than write bytes with two readings. A new version of the library may guess
 differently, so the tests score it on a seeded corpus.
@@ -14,9 +18,12 @@ from __future__ import annotations
 import codecs
 from contextlib import suppress
 from functools import lru_cache
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
+
+if TYPE_CHECKING:
+    from generator.core.config.settings import Settings
 
 UTF_8 = "utf-8"
 GB18030 = "gb18030"
@@ -24,8 +31,10 @@ BIG5 = "cp950"
 WINDOWS_1252 = "cp1252"
 # What users call the encodings that Python knows by a number.
 NAMES = {BIG5: "Big5", WINDOWS_1252: "Windows-1252"}
+# The encodings that only a county with this language expects. Every county may get files in GB18030.
+_LANGUAGES = {BIG5: "zh-Hant", WINDOWS_1252: "en"}
 # Mac Roman is left out, because its files cannot be told from those in Windows-1252.
-_CODE_PAGES = [GB18030, BIG5, WINDOWS_1252]
+CODE_PAGES = [GB18030, BIG5, WINDOWS_1252]
 _UTF_16 = ["utf-16-le", "utf-16-be"]
 _MARKS = {codecs.BOM_UTF8: UTF_8, codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
 # The library itself counts readings as equally likely if their scores are this close.
@@ -101,6 +110,13 @@ def decode_or_none(content: bytes) -> str | None:
     return decoded.text
 
 
+def is_foreign(encoding: str, settings: Settings) -> bool:
+    """Return whether none of a county's languages uses ``encoding``, which is then probably a wrong guess."""
+    language = _LANGUAGES.get(encoding)
+    used = (settings.language, *settings.languages)
+    return language is not None and not any(tag.startswith(language) for tag in used)
+
+
 def encoded_like(text: str, content: bytes) -> bytes:
     """Return ``text`` with the encoding and the byte order mark of the text file ``content``.
 
@@ -122,7 +138,7 @@ def searchable_texts(content: bytes) -> list[str]:
     """
     texts = [reading.text for reading in readings(content)]
     if not texts and not _is_binary(content[:_CONTROL_SAMPLE].decode("latin-1")):
-        texts = [content.decode(encoding, "replace") for encoding in (UTF_8, *_CODE_PAGES)]
+        texts = [content.decode(encoding, "replace") for encoding in (UTF_8, *CODE_PAGES)]
     return [text for text in texts if not _is_binary(text)]
 
 
@@ -147,7 +163,7 @@ def _code_page_readings(content: bytes) -> tuple[Decoded, ...]:
     common = tuple(filter(_is_common_gb18030, _read_as(GB18030, content)))
     if common and len(_CHINESE.findall(common[0].text)) >= _FEWEST_CHINESE:
         return common
-    guessed = _guess(content, _CODE_PAGES, b"".join(lines))
+    guessed = _guess(content, CODE_PAGES, b"".join(lines))
     # Nearly all bytes are valid Windows-1252, including those of a damaged UTF-8 file and of Big5.
     if [reading.encoding for reading in guessed] == [WINDOWS_1252]:
         if not common and _has_utf8_character(content):

@@ -396,7 +396,7 @@ def _decode(content: bytes, file: str) -> tuple[str, bool] | Finding:
 
 
 def encoding_finding(content: bytes, file: str) -> Finding:
-    """Return the error of a file that has no reading, or several."""
+    """Return the error of a file whose encoding is refused."""
     # Imported late, because nearly every file has one reading.
     from generator.read.formats.encoding_doubt import encoding_doubt
 

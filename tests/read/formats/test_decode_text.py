@@ -112,12 +112,12 @@ def test_a_damaged_file_has_no_reading(content):
     assert readings(content) == ()
 
 
-def test_a_tie_is_quoted_in_both_readings():
+def test_a_tie_is_reported_with_its_line_and_encodings():
     line, why = encoding_doubt(row("Children’s day").encode("gbk"))
 
     assert line == 2
-    assert "Children’s" in why
-    assert "Children＊s" in why
+    assert "GB18030" in why
+    assert "Big5" in why
 
 
 @pytest.mark.parametrize(("name", "hidden"), [("Johnson’s gift", "ohnson"), ("Gift from 王伟", "伟")])

@@ -195,3 +195,16 @@ def test_an_edit_keeps_a_published_doubt_but_adds_no_new_one(tmp_path: Path, rec
     report = json.loads(cunwu("check", path, "--format", "json", cwd=root).stdout)
 
     assert [finding["code"] for finding in report if finding["severity"] == "error"] == codes
+
+
+def test_a_published_ledger_in_big5_may_be_edited_but_a_new_one_is_refused(tmp_path: Path):
+    root = unpack_county(RELEASE, tmp_path).root
+    [published] = root.glob("content/*/oak/finance/2026-02.csv")
+    content = published.read_bytes().replace("水溝".encode("cp950"), "水渠".encode("cp950"))
+    published.write_bytes(content)
+    published.with_stem("2026-12").write_bytes(content.replace(b"2026-02", b"2026-12"))
+
+    report = json.loads(cunwu("check", published.parent, "--format", "json", cwd=root).stdout)
+
+    refused = [Path(finding["file"]).stem for finding in report if finding["code"] == "file-encoding"]
+    assert refused == ["2026-12"]
