@@ -143,7 +143,7 @@ class PackageReader:
         resources = [self._with_questions(record, resources, mapping_errors) for record in resources]
         publications, register_findings, register = self._read_register(listing)
         findings += register_findings
-        resources.sort(key=_display_order)
+        resources.sort(key=display_order)
         with_book_names = tuple(told_apart(with_books(self.with_stored_books(resources))))
         parties = tuple(map(_party_file, listing.parties))
         marks = b""
@@ -592,7 +592,8 @@ class PackageReader:
         return readers
 
 
-def _display_order(resource: Resource) -> tuple[str, date, Period, str]:
+def display_order(resource: Resource) -> tuple[str, date, Period, str]:
+    """Return the key by which a package's resources are sorted."""
     # An item that mixes quarterly and monthly tables is sorted by end date, so that the newest comes last.
     period = resource.period
     day = period.end if resource.item.accepts.also_covers else period.start

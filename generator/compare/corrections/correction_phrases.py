@@ -47,13 +47,17 @@ def author_text(correction: Correction) -> str:
 
 def authors_text(logged: str) -> str:
     """Return the authors of a change in words, given their names in the publication log."""
-    phrases = {"account": _("pushed by account {name}"), "key": _("signed by key {name}")}
     # The log has a comma-separated list, such as "account:li,key:wang". "?" is an unknown author.
-    authors = (author.partition(":") for author in logged.split(",") if author)
-    return join_list(
-        phrases[kind].format(name=name) if kind in phrases else _("also commits of unknown origin")
-        for kind, _colon, name in authors
-    )
+    return join_list(_author_phrase(author) for author in logged.split(",") if author)
+
+
+def _author_phrase(author: str) -> str:
+    # The desk pushes the changes of all its users under one account.
+    if author == "account:desk":
+        return _("submitted through the desk")
+    phrases = {"account": _("pushed by account {name}"), "key": _("signed by key {name}")}
+    kind, _colon, name = author.partition(":")
+    return phrases[kind].format(name=name) if kind in phrases else _("also commits of unknown origin")
 
 
 def reason_text(correction: Correction, offices: frozenset[str]) -> str:

@@ -104,7 +104,7 @@ def read_histories(config: CountyConfig, folders: Sequence[str]) -> dict[str, Vi
     display_path = config.display_path(content)
     length = state.short_length
     index = HistoryIndex(
-        stream_commits(content, state.head),
+        stream_commits(content, state.head, last_day=config.settings.last_day),
         folders,
         prefix=state.prefix,
         display_path=display_path,
@@ -130,7 +130,8 @@ def with_log(parts: Mapping[str, Timeline], config: CountyConfig) -> dict[str, T
         return dict(parts)
     base = config.display_path(config.settings.content)
     village_paths = {f"{base}/{folder}": folder for folder in parts}
-    by_folder = with_vanished_folders(log_by_folder(read_log(content)[0]), village_paths, config)
+    texts = log_by_folder(read_log(content)[0], config.settings.last_day)
+    by_folder = with_vanished_folders(texts, village_paths, config)
     return {
         folder: parts[folder]._replace(logged=by_folder.get(village_path, ""))
         for village_path, folder in village_paths.items()

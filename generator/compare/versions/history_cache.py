@@ -74,8 +74,10 @@ class HistoryCache:
         state: HeadState | None,
         cache: CacheDatabase,
         setup_digest: str,
+        last_day: date = date.max,
     ) -> None:
         self._content = content
+        self._last_day = last_day
         self._display_path = display_path
         self._cache = cache
         self.digests: dict[str, str] = {}
@@ -122,7 +124,7 @@ class HistoryCache:
         from generator.core.git.git_log import stream_commits
 
         return HistoryIndex(
-            stream_commits(self._content, state.head, since=since),
+            stream_commits(self._content, state.head, since=since, last_day=self._last_day),
             [COUNTY],
             prefix=state.prefix,
             display_path=self._display_path,

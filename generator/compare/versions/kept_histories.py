@@ -18,7 +18,9 @@ def packed_histories(
     """Update ``cache`` from git and the log, and return a function that looks up one folder's history."""
     content = config.settings.content
     state = read_head_state(content)
-    commits = HistoryCache(content, config.display_path(content), state, cache, setup)
+    commits = HistoryCache(
+        content, config.display_path(content), state, cache, setup, config.settings.last_day
+    )
     log = LogCache(config, folders, cache, setup)
     head, is_shallow = (state.head, state.is_shallow) if state else ("", False)
     return lambda folder: PackedHistory(

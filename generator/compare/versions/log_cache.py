@@ -37,6 +37,7 @@ class LogCache:
         self, config: CountyConfig, folders: Iterable[str], cache: CacheDatabase, setup_digest: str
     ) -> None:
         self._cache = cache
+        self._last_day = config.settings.last_day
         self._base = f"{config.display_path(config.settings.content)}/"
         self._digests: dict[str, str] = {}
         self._first_lines: dict[str, str] = {}
@@ -90,7 +91,7 @@ class LogCache:
             self._cache.delete(_FOLDERS)
         if not entries:
             return
-        for village_path, lines in log_by_folder(entries).items():
+        for village_path, lines in log_by_folder(entries, self._last_day).items():
             earlier = self._stored(village_path)
             text = unpack_text(earlier) + lines if earlier else lines
             self._cache.put(_FOLDERS, village_path, pack_text(text))

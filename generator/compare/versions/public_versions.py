@@ -165,7 +165,7 @@ def is_record(path: str) -> bool:
     return _RECORD.fullmatch(path) is not None
 
 
-def log_by_folder(entries: Sequence[LogEntry]) -> dict[str, str]:
+def log_by_folder(entries: Sequence[LogEntry], last_day: date = date.max) -> dict[str, str]:
     """Return the log's changes by village folder, as a text that ``public_versions`` parses.
 
     Text takes little memory, and only one of thousands of villages is parsed at a time.
@@ -183,7 +183,8 @@ def log_by_folder(entries: Sequence[LogEntry]) -> dict[str, str]:
     texts: dict[str, bytearray] = {}
     # The entries that directly follow an erasure which was logged before any site was published.
     firsts = {entry.number + 1 for entry in entries if entry.kind in ERASURES and entry.site == START}
-    for entry, day in zip(entries, days_of(entries), strict=True):
+    for entry, written in zip(entries, days_of(entries), strict=True):
+        day = min(written, last_day)
         kind = FIRST if entry.number in firsts else entry.kind
         engine = "".join(str(entry.engine).split()) or "0"
         lines: dict[str, list[str]] = {}

@@ -196,6 +196,15 @@ class Settings:
         return self.as_of if self.is_demo else None
 
     @property
+    def last_day(self) -> date:
+        """Return the latest date that pages give to a commit or a publication.
+
+        The sample county, which alone has made-up receipts, stays on its date whenever a visitor edits it.
+        """
+        is_sample = self.demo_receipts is not None and self.demo_receipts.is_dir()
+        return self.as_of if is_sample and self.as_of else date.max
+
+    @property
     def is_public_only(self) -> bool:
         """Return whether the county may have lists of which this clone knows nothing."""
         if self.lists.folder is None or not self.lists.is_missing:

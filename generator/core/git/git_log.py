@@ -70,8 +70,13 @@ def list_commits(folder: Path, revision: str = "HEAD", *, since: str = "") -> li
     return list(whole_commits(stream_commits(folder, revision, since=since)))
 
 
-def stream_commits(folder: Path, revision: str = "HEAD", *, since: str = "") -> Iterator[GitLogItem]:
-    """Yield what ``list_commits`` returns one by one: each commit without its changes, and then those."""
+def stream_commits(
+    folder: Path, revision: str = "HEAD", *, since: str = "", last_day: date = date.max
+) -> Iterator[GitLogItem]:
+    """Yield what ``list_commits`` returns one by one: each commit without its changes, and then those.
+
+    A commit that was made after ``last_day`` gets that date.
+    """
     log_format = f"{COMMIT_START}%H%x00%P%x00%an%x00%cn%x00%cI%x00%e%x00%B%x00"
     wanted = [revision, f"^{since}"] if since else [revision]
     selection = ("--topo-order", "--diff-merges=first-parent", "--root", "-M")
@@ -79,7 +84,7 @@ def stream_commits(folder: Path, revision: str = "HEAD", *, since: str = "") -> 
     options = (*selection, *output, f"--format={log_format}")
     with streaming_git(folder, "log", *options, *wanted, "--") as log:
         for entry in stream_log(log, parts=7):
-            yield _change(entry) if isinstance(entry, RawChange) else _commit(entry)
+            yield _change(entry) if isinstance(entry, RawChange) else _commit(entry, last_day)
 
 
 def whole_commits(stream: Iterable[GitLogItem]) -> Iterator[Commit]:
@@ -105,14 +110,14 @@ def _change(change: RawChange) -> FileChange:
     return FileChange(change.path, change.blob, change.former, change.similarity)
 
 
-def _commit(head: tuple[str, ...]) -> Commit:
+def _commit(head: tuple[str, ...], last_day: date) -> Commit:
     commit_id, parents, author, committer, moment, encoding, message = head
     return Commit(
         id=commit_id,
         parents=tuple(parents.split()),
         author=presentable(undo_conversion(author, encoding)),
         committer=presentable(undo_conversion(committer, encoding)),
-        day=datetime.fromisoformat(moment).astimezone(CHINA).date(),
+        day=min(datetime.fromisoformat(moment).astimezone(CHINA).date(), last_day),
         trailers=read_trailers(undo_conversion(message, encoding)),
         changes=(),
     )

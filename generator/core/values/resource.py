@@ -155,6 +155,8 @@ class Resource:
     stated_scheme: str = field(default="", repr=False)
     # The resource as the publication log digests it, if a page masks more of it.
     digested: Resource | None = field(default=None, compare=False, repr=False)
+    # The period in the record's address, if ``period`` is the other date that its document states.
+    address_period: Period | None = field(default=None, compare=False, repr=False)
     # The file name without its suffix: the period, and the slug when there is one.
     stem: str = field(init=False, compare=False, repr=False)
     # Whether the resource's own page shows none of its rows.
@@ -165,7 +167,7 @@ class Resource:
     def __post_init__(self) -> None:
         # A build reads each of these dozens of times for every resource.
         is_withheld = bool(self.findings and self.errors)
-        object.__setattr__(self, "stem", stem_of(self.period, self.slug))
+        object.__setattr__(self, "stem", stem_of(self.filed_period, self.slug))
         object.__setattr__(self, "is_withheld", is_withheld)
         object.__setattr__(self, "is_held_back", is_withheld or bool(self.findings and self.is_uncounted))
 
@@ -303,11 +305,16 @@ class Resource:
 
     @property
     def stated_period(self) -> Period:
-        """Return ``period``, or the corrected date of an election that keeps the stem of an earlier date."""
-        if not self.is_named_freely or self.period.kind != "day":
+        """Return ``period``, or the corrected date of a document that keeps the stem of an earlier date."""
+        if self.period.kind != "day" or not self.item.is_document or self.is_held_back:
             return self.period
         day = next(iter(self.table.values.get(self.table.schema.name_of("date") or "", ())), None)
         return Period.holding(day, "day") if day else self.period
+
+    @property
+    def filed_period(self) -> Period:
+        """Return the period in the record's stem, which a corrected date does not change."""
+        return self.address_period or self.period
 
     @property
     def period_title(self) -> str:

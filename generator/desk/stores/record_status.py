@@ -74,6 +74,8 @@ class RecordStatus:
     closing_difference: Decimal = ZERO
     # The warning that a statement's figures differ from the ledger's.
     disagreement: str = ""
+    # The period in its title, which differs from ``period`` after a corrected date.
+    stated_period: Period | None = None
 
     @property
     def is_nil(self) -> bool:
@@ -245,6 +247,7 @@ def _status(
             item=item,
             period=period,
             stem=resource.stem,
+            stated_period=resource.stated_period,
             due=due,
             name=name,
             digest=digest,

@@ -108,7 +108,9 @@ def find_changed_villages(
     relations = VillageRelations(county, context.as_of)
     offices = SuperiorOffices(county, config)
     display_path = config.display_path(config.settings.content)
-    history = HistoryCache(config.settings.content, display_path, public.state, cache, context.setup)
+    history = HistoryCache(
+        config.settings.content, display_path, public.state, cache, context.setup, config.settings.last_day
+    )
     log = LogCache(config, folders, cache, context.setup)
     head, is_shallow = (public.state.head, public.state.is_shallow) if public.state else ("", False)
     for number, content_root in enumerate(roots):

@@ -45,7 +45,7 @@ def vote_kind(resource: Resource) -> str:
 
 def record_name(resource: Resource) -> str:
     """Return the period of a record; of a vote, with its kind."""
-    period = resource.stated_period.title
+    period = resource.period.title
     kind = vote_kind(resource)
     return with_period(kind, period) if kind else period
 

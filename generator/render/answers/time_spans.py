@@ -247,7 +247,7 @@ def source_of(village_data: VillageData, resource: Resource) -> str:
     """Return the title of a table, with the day on which it was last posted."""
     obligation = village_data.obligations.get(resource.path)
     postings = postings_of(obligation.lines, village_data.checked_village.as_of) if obligation else []
-    title = with_period(vote_kind(resource) or resource.subject, resource.stated_period.title)
+    title = with_period(vote_kind(resource) or resource.subject, resource.period.title)
     if not postings or postings[-1].first_day is None:
         return title
     return _("{title}, published on {day}").format(title=title, day=day(postings[-1].first_day))

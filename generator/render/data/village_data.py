@@ -50,6 +50,7 @@ from generator.core.values.spoken_references import is_sayable, row_keys
 from generator.core.values.table import Table
 from generator.core.values.village import NO_SUPERIORS, Superiors, Village
 from generator.privacy.detectors.masking import masked_text, without_any_name
+from generator.read.package_reader import display_order
 from generator.read.tables.stated_currency import in_stated_currency
 from generator.render.data.ledger_summary import LedgerSummary, covered_until, summarise_all
 from generator.render.data.lookups.guides_in_force import GuideInForce, guides_in_force
@@ -265,6 +266,7 @@ def village_data(
     checked_village = masked_village(checked_village, config.root)
     checked_village = with_online_days(checked_village, timeline.logged, config.settings)
     checked_village = _with_references(checked_village, corrections.references)
+    checked_village = _with_stated_dates(checked_village)
     resources = checked_village.package.resources
     obligations = {
         obligation.resource.path: obligation
@@ -316,16 +318,31 @@ def _with_references(village: CheckedVillage, pages: Mapping[PageName, PageRefer
         # Without a publication log, the history does not include a file's uncommitted rows.
         if page is not None and page.numbers == tuple(row_keys(table, table.schema)):
             revised[resource.path] = replace(resource, table=replace(table, references=page.references))
-    resources = tuple(revised.get(resource.path, resource) for resource in village.package.resources)
+    return _with_revised(village, revised)
+
+
+def _with_stated_dates(village: CheckedVillage) -> CheckedVillage:
+    """Return the village with each document under its stated date, so that all pages use that date."""
+    revised = {
+        resource.path: replace(resource, period=resource.stated_period, address_period=resource.period)
+        for resource in village.package.resources
+        if resource.stated_period != resource.period
+    }
+    return _with_revised(village, revised) if revised else village
+
+
+def _with_revised(village: CheckedVillage, revised: Mapping[str, Resource]) -> CheckedVillage:
+    """Return the village with other versions of some resources, which are given by path."""
+    resources = [revised.get(resource.path, resource) for resource in village.package.resources]
     obligations = []
     for obligation in village.obligations:
         if obligation.resource is not None and obligation.resource.path in revised:
-            obligations.append(obligation._replace(resource=revised[obligation.resource.path]))
+            resource = revised[obligation.resource.path]
+            obligations.append(obligation._replace(resource=resource, period=resource.period))
         else:
             obligations.append(obligation)
-    return village._replace(
-        package=replace(village.package, resources=resources), obligations=tuple(obligations)
-    )
+    package = replace(village.package, resources=tuple(sorted(resources, key=display_order)))
+    return village._replace(package=package, obligations=tuple(obligations))
 
 
 def _read_schemes(resources: Sequence[Resource], config: CountyConfig) -> list[Scheme]:

@@ -69,7 +69,7 @@ def village_data_rows(
         parts = {"": resource.table, **resource.parts}
         for part, rows in parts.items():
             table = tables[resource.item.name, part]
-            before = (*village_cells, resource.period.text, resource.slug)
+            before = (*village_cells, resource.filed_period.text, resource.slug)
             names = names_in(language, rows.schema)
             for row in _record_rows(rows, table, names, numbered=resource.item.is_document):
                 yield table.name, (*before, *row)
@@ -93,7 +93,14 @@ def log_rows(entries: Iterable[LogEntry]) -> Iterator[tuple[str, Row]]:
 def _period(village_data: VillageData, resource: Resource) -> Row:
     period, is_held = resource.period, resource.is_held_back
     return (
-        *(resource.item.name, period.text, resource.slug, resource.title, period.start, period.end),
+        *(
+            resource.item.name,
+            resource.filed_period.text,
+            resource.slug,
+            resource.title,
+            period.start,
+            period.end,
+        ),
         _("Awaiting correction") if is_held else _("Published"),
         None if is_held else len(resource.table),
         *(canonical_path(resource.unique_path), resource.sha256, village_data.resource_url(resource)),

@@ -20,7 +20,7 @@ def summable_rows(resource: Resource, language: str = "") -> Iterator[tuple[str,
         return
     item = resource.item
     names = names_in(language)
-    place = (resource.village.slug, resource.period.text, resource.slug)
+    place = (resource.village.slug, resource.filed_period.text, resource.slug)
     if item.name == LISTS and resource.private_list.commitment:
         batch = list_batch(resource)
         amount = batch.amount

@@ -98,7 +98,7 @@ def distinct_title(village_data: VillageData, resource: Resource) -> str:
         return resource.title
     if village_data.once(_title_counts, resource.item.name)[title] < 2 or title == resource.title:
         return title
-    period = edition_period(village_data, resource) if resource.item.name == RULES else resource.stated_period
+    period = edition_period(village_data, resource) if resource.item.name == RULES else resource.period
     return with_qualifier(title, period.title)
 
 

@@ -192,7 +192,7 @@ class ShownAspects:
         hidden = (
             () if item.is_private else tuple(map(hidden_columns, (resource.table, *resource.parts.values())))
         )
-        key = (id(item), kind, resource.period.end, resource.slug, hidden, tuple(resource.parts))
+        key = (id(item), kind, resource.filed_period.end, resource.slug, hidden, tuple(resource.parts))
         if key not in self._rules:
             self._rules[key] = _page_rules(
                 village_data, resource, {name for names in hidden for name in names}
@@ -263,7 +263,7 @@ def _contents(view: PeriodView) -> Iterator[str]:
 def _page_rules(village_data: VillageData, resource: Resource, hidden: set[str]) -> PageRules:
     """Return the rules of a page that omits the optional columns ``hidden``."""
     item = resource.item
-    articles = legal_basis_of(item, resource.village.kind, village_data.config, resource.period.end)
+    articles = legal_basis_of(item, resource.village.kind, village_data.config, resource.filed_period.end)
     basis = [article.digested_citation for article in articles]
     # A name that the slug spells anyway changes no page, so it is left out of the digest.
     name = item.schemes.get(resource.slug, "")

@@ -214,9 +214,9 @@ def test_a_village_s_mark_changes_with_its_own_part_and_with_no_other(records: R
 def test_only_new_commits_are_read_until_the_history_is_rewritten(
     records: Records, tmp_path: Path, monkeypatch
 ):
-    def watched(folder, revision, *, since):
+    def watched(folder, revision, *, since, last_day):
         starts.append(since)
-        return stream_commits(folder, revision, since=since)
+        return stream_commits(folder, revision, since=since, last_day=last_day)
 
     starts, commits, memory = [], [], tmp_path / "cache"
     for day, amends in (("2026-02-09", False), ("2026-02-02", False), ("2026-02-03", True)):

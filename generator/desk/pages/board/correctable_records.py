@@ -23,7 +23,7 @@ def correctable_records(context: AppContext, village: Village) -> dict[str, list
     records.sort(key=lambda record: (record.period.end, record.stem), reverse=True)
     by_item: dict[str, list[CorrectableRecord]] = {}
     for record in records:
-        title = record_title(record.item, record.stem)
+        title = record_title(record.item, record.stem, record.stated_period)
         button = correction_button(_("Correct a mistake"), village, record)
         by_item.setdefault(translate_term(record.item.title), []).append(CorrectableRecord(title, button))
     return by_item

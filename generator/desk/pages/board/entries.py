@@ -194,9 +194,10 @@ def _is_superseded(
     return any(table.state in standing and table.moment > upload.begun for table in tables)
 
 
-def record_title(item: DisclosureItem, stem: str) -> str:
+def record_title(item: DisclosureItem, stem: str, stated: Period | None = None) -> str:
     """Return the period and the subject of a record, without its village."""
-    period, slug = read_stem(stem)
+    filed, slug = read_stem(stem)
+    period = stated or filed
     return join_texts(" ", (period.title, translate_term(numbered_subject(item, slug))))
 
 
@@ -515,7 +516,7 @@ class EntryMaker:
                 _("Start writing"), "/documents", {"village": village.slug, "item": record.item.name}
             )
         return BoardEntry(
-            record_title(record.item, record.stem),
+            record_title(record.item, record.stem, record.stated_period),
             State.OVERDUE if self._days_late(record) > 0 else State.DUE,
             Turn.CLERK,
             self._deadline(record),
@@ -547,7 +548,7 @@ class EntryMaker:
     ) -> BoardEntry:
         state = self._proof.state_of(village, record, landed)
         url = f"/done/{submission_slug(landed.name)}" if landed and self._reads else ""
-        title = record_title(record.item, record.stem)
+        title = record_title(record.item, record.stem, record.stated_period)
         entry = BoardEntry(title, state, url=url, item=record.item, period=record.period, day=record.last_day)
         if record.disagreement and state in (State.LIVE, State.APPROVED, State.FILED):
             state = State.HELD

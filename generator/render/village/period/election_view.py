@@ -235,7 +235,7 @@ def _links(village_data: VillageData, resource: Resource) -> Iterator[ListLink]:
         yield ListLink(label, "", None, village_data.item_url(resource.item.name))
     if (general := team.votes[0].resource).path != resource.path:
         label = _("See the regular election results") if team.votes[0].kind else _("See the election result")
-        yield ListLink(label, general.stated_period.title, None, village_data.resource_url(general))
+        yield ListLink(label, general.period.title, None, village_data.resource_url(general))
 
 
 def _offices(law: Statutes, vote: Election, left: Sequence[Candidate] = ()) -> Iterator[Office]:

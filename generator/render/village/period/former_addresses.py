@@ -49,6 +49,6 @@ def _present_record(village_data: VillageData, correction: Correction, former_st
     path = present_path(correction.path, correction.position, village_data.corrections.regroupings)
     if path != correction.path:
         return next((record for record in records if record.path == path), None)
-    files = [record for record in records if record.period == period]
+    files = [record for record in records if record.filed_period == period]
     first = files[0] if files and correction.is_rearranged else None
     return next((file for file in files if file.path == path), first)

@@ -27,7 +27,7 @@ from generator.subjects.rules.succession import latest, precedes, versions_of
 
 def subtitle_of(resource: Resource, summary: LedgerSummary | None, *, is_named: bool) -> str:
     if is_named:
-        return f"{resource.stated_period.title} · {vote_kind(resource) or resource.item.shown_title}"
+        return f"{resource.period.title} · {vote_kind(resource) or resource.item.shown_title}"
     if summary is not None and summary.income_count + summary.expense_count:
         (summary,) = MoneySums([summary]).summaries
         wording = _("{incomes} under “{income}” and {expenses} under “{expense}”")
