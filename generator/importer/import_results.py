@@ -59,6 +59,8 @@ class ImportedTable:
     # The old and new amount of each stated closing balance that ``edited`` replaces, and no sheet gave.
     replaced_closings: tuple[tuple[Decimal, Decimal], ...] = ()
     later: tuple[LaterChange, ...] = ()  # what it changes in other tables, set by ``follow_corrections``
+    # The answered questions that are about marked rows, or about several rows at once.
+    answered: list[CellFinding] = field(default_factory=list)
 
     @property
     def staged(self) -> StagedTable:

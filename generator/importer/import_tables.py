@@ -98,7 +98,7 @@ def import_tables(
     report.workbooks = {file: report.completed_workbook(file) for file in report.workbooks}
     check_tables(report, county, config, as_of, run.context.hides, run.stored_package)
     for table in report.placed:
-        ask_for_passbook(table, parsed.left_behind.get(table.file, ()))
+        ask_for_passbook(table, parsed.shifts.get(table.file, ()))
     edit_files(report, config.settings.language, are_own_files=options.has_own_files)
     hold_refused_sheets(report, options)
     follow_corrections(report, run.stored_package, config, as_of, replaces=options.replaces)
@@ -153,7 +153,12 @@ def _ask_about_rows(report: ImportReport, parsed: ParsedSources) -> None:
     for table in report.placed:
         questions = RowQuestions(table, parsed.grids, parsed.answers)
         note_proofs(questions)
-        findings = [*ask_about_unpaid(questions), *ask_about_marked_rows(questions)]
+        findings = list(ask_about_unpaid(questions))
+        for question in ask_about_marked_rows(questions):
+            if questions.has_answer(question):
+                table.answered.append(question)
+            else:
+                findings.append(question)
         table.findings += findings
         # A specific question comes first, because its answer may settle the general doubts too.
         if table.state != ImportState.HELD and not findings:

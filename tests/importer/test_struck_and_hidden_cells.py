@@ -88,7 +88,7 @@ CHANGES = [
     (with_font("D5:D5", color="FFFFFFFF"), "D5:sheet-unseen-cells"),
     (filter_rows, "A4:sheet-filtered"),
     (strike_by_rule, "A5:sheet-struck-by-rule"),
-    (redden_by_rule, "A5:sheet-red-figure"),
+    (redden_by_rule, "D5:sheet-red-figure"),
 ]
 
 
@@ -114,19 +114,34 @@ def test_a_proof_does_not_cover_what_is_struck_out_or_hidden(change, question):
     assert errors(imported(change, (*BOOK, CLOSING))) == [question]
 
 
+def test_an_answer_at_the_first_cell_of_the_first_red_row_covers_all_red_rows():
+    report = imported(with_font("C4:D5", color="FFFF0000"), rows={("表.xlsx", "", "A4"): Role.ENTRY})
+
+    assert (column(report, "收入")[-3], column(report, "支出")[-2]) == ("6000.00", "1500.00")
+    assert [question.finding.facts["covers"] for question in report.placed[0].answered] == [[3, 4]]
+
+
+def test_a_red_amount_is_not_reversible_where_its_sign_gives_its_side():
+    lines = (LEDGER, "日期|摘要|金额", "10-02|收承包费|100", "10-03|收场地费|200", "10-04|付电费|-50")
+
+    records = imported(with_font("C4:C4", color="FFFF0000"), lines).placed[0].draft.records
+
+    assert [record.is_reversible for record in records if record.red_column] == [False]
+
+
 def test_a_closing_balance_that_is_a_formula_proves_nothing():
     content = xlsx(cells((*BOOK, CLOSING)), after=lambda book: redden(book.active))
     formula = b"<f>C3+C4-D5-D6</f><v>133296.47</v>"
     content = repacked(content, lambda _name, part: part.replace(b"<v>133296.47</v>", formula))
 
-    assert errors(put(("表.xlsx", content))) == ["A5:sheet-red-figure"]
+    assert errors(put(("表.xlsx", content))) == ["D5:sheet-red-figure"]
 
 
 @pytest.mark.parametrize("lines", [HOUSEHOLDS, HOUSEHOLDS[:-1]], ids=["total", "no total"])
 def test_only_a_figure_from_outside_proves_a_red_amount_in_a_list(lines):
     red = with_font("C4:C4", color="FFFF0000")
 
-    assert errors(imported(red, lines)) == ["A4:sheet-red-figure"]
+    assert errors(imported(red, lines)) == ["C4:sheet-red-figure"]
     assert errors(imported(red, lines, figures=(GivenFigure(Decimal(1270)),))) == []
 
 

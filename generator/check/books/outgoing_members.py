@@ -37,9 +37,9 @@ def unnamed_departures(books: Books) -> Iterator[Finding]:
         if not any(vote is election for election in current):
             continue
         if (unsettled & _doubtful(votes[: index + 1])) - _doubtful(votes[:index]):
-            yield Finding.of(
-                "outgoing-unnamed", Place(vote.resource.path), key=key, first_hint=_if_general(vote)
-            )
+            kind = vote.resource.item.schema.name_of("kind")
+            place = Place(vote.resource.path)
+            yield Finding.of("outgoing-unnamed", place, key=key, kind=kind, option_hint=_if_general(vote))
 
 
 def _if_general(vote: Election) -> str:

@@ -18,6 +18,9 @@ from generator.core.values.period import Period
 from generator.core.values.resource import WAIVED, Resource
 from generator.subjects.finance.village_balance import VillageBalance
 
+# The codes of the warnings that a record's balance or totals differ from the ledger's.
+DISAGREEMENTS = ("closing-differs", "statement-differs")
+
 
 def stated_balances(books: Books) -> Iterator[Finding]:
     """Yield a warning where a record's closing balance differs from the ledger's balance on that date.
@@ -60,7 +63,7 @@ def _findings(
 
 def disagreement(record: Resource) -> Finding | None:
     """Return the warning that a checked record's balance or totals differ from the ledger's."""
-    for code in ("closing-differs", "statement-differs"):
+    for code in DISAGREEMENTS:
         for finding in record.findings:
             if finding.code == code:
                 return finding

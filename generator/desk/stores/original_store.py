@@ -30,6 +30,8 @@ class OriginalCell:
     text: str
     heading: str = ""
     edit: str | None = None
+    # Those of ``Grid.looks_of``, "hid" in a hidden row or column, and "negated" if it was read as negative.
+    looks: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,13 +12,15 @@ from generator.read.formats.cells.row_words import Role, answer_word
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.row_data.row_records import Record
 
+RED_FIGURE = "sheet-red-figure"
 _MAX_LISTED = 6
 
 
 def ask_about_marked_rows(questions: RowQuestions) -> Iterator[CellFinding]:
     """Yield a question for each struck-out or invisible row, and one for a sheet's rows of each other mark.
 
-    A row that the stored file already has is not asked about, so an answer lasts as long as the row does.
+    The questions that the clerk has answered are yielded too. A row that the stored file already has is not
+    asked about, so an answer lasts as long as the row does.
     """
     all_records = questions.table.draft.records
     sheets_with_red = {(record.file, record.sheet) for record in all_records if record.red_column}
@@ -34,10 +36,9 @@ def ask_about_marked_rows(questions: RowQuestions) -> Iterator[CellFinding]:
         unproved = [record for record in records if record.book not in proved]
         yield from _about_hidden(questions, records, grid)
         yield from _about_struck_by_rule(questions, unproved, grid)
-        yield from _about_red(questions, unproved)
+        yield from _ask_once(questions, RED_FIGURE, [record for record in unproved if record.red_column])
         for record in records:
-            if not questions.is_answered(record):
-                yield from _about_struck(questions, record, grid)
+            yield from _about_struck(questions, record, grid)
 
 
 def _new_records(questions: RowQuestions) -> list[Record]:
@@ -65,20 +66,15 @@ def _about_struck_by_rule(
     yield from _ask_once(questions, "sheet-struck-by-rule", covered)
 
 
-def _about_red(questions: RowQuestions, records: Sequence[Record]) -> Iterator[CellFinding]:
-    red = [record for record in records if record.red_column]
-    yield from _ask_once(questions, "sheet-red-figure", red)
-
-
 def _ask_once(questions: RowQuestions, code: str, records: Sequence[Record]) -> Iterator[CellFinding]:
     """Ask at the first of ``records`` about all of them, because a filter or a rule may cover hundreds."""
     if not records:
         return
     first = min(records, key=lambda record: (record.is_opening, record.row))
-    if questions.is_answered(first):
-        return
-    rows = _abbreviated_list([str(row + 1) for row in sorted({record.row for record in records})])
-    yield questions.ask(code, first, "", rows=rows, **_how_to_confirm(first))
+    covers = sorted({record.row for record in records})
+    rows = _abbreviated_list([str(row + 1) for row in covers])
+    column = first.red_column if code == RED_FIGURE else ""
+    yield questions.ask(code, first, column, rows=rows, covers=covers, **_how_to_confirm(first))
 
 
 def _about_struck(questions: RowQuestions, record: Record, grid: Grid) -> Iterator[CellFinding]:
@@ -103,7 +99,7 @@ def _about_struck(questions: RowQuestions, record: Record, grid: Grid) -> Iterat
 
 
 def _how_to_confirm(record: Record) -> dict[str, str]:
-    """Return the ``role`` for --row that publishes a row as it was read, and the desk's likely ``answer``."""
+    """Return the ``role`` for --row that publishes a row as it was read, and the desk's other ``answer``."""
     if record.is_opening:
         return {"role": "opening", "answer": answer_word(Role.OPENING)}
     return {"role": "entry", "answer": answer_word(Role.OTHER)}

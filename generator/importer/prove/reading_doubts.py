@@ -39,29 +39,31 @@ def judged_findings(questions: RowQuestions) -> Iterator[CellFinding]:
         if not is_unsettled(asked.finding):
             yield asked
             continue
-        rows = [row for row in _rows_of(asked) if (asked.sheet, row) not in settled]
-        if not rows or rows[0] in questions.answered_rows(asked.file or table.file, asked.sheet):
+        rows = [row for row in covered_rows(asked) if (asked.sheet, row) not in settled]
+        if not rows:
             continue
-        doubt = _at_row(asked, rows[0], len(rows))
-        yield as_question(doubt, draft.item) if is_unsettled(doubt.finding, weakest) else doubt
+        doubt = _at_rows(asked, rows)
+        if not questions.has_answer(doubt):
+            yield as_question(doubt, draft.item) if is_unsettled(doubt.finding, weakest) else doubt
+        elif len(rows) > 1:
+            table.answered.append(doubt)
 
 
-def _rows_of(doubt: CellFinding) -> Sequence[int]:
+def covered_rows(doubt: CellFinding) -> Sequence[int]:
     """Return the rows, from 0, that a doubt covers. One answer at the first settles all of them."""
     own_row = (doubt.finding.place.line or 0) - 1
     return cast("Sequence[int]", doubt.finding.facts.get("covers", [own_row]))
 
 
-def _at_row(doubt: CellFinding, row: int, count: int) -> CellFinding:
-    """Return a doubt that covers several rows at the first of the ``count`` rows that are still open."""
+def _at_rows(doubt: CellFinding, rows: Sequence[int]) -> CellFinding:
+    """Return a doubt that covers several rows at the first of the ``rows`` that are still open."""
     finding = doubt.finding
     cell = parse_cell_name(doubt.cell)
-    if cell is None or cell[0] == row:
+    if cell is None or rows == covered_rows(doubt):
         return doubt
-    moved = Finding.of(
-        finding.code, replace(finding.place, line=row + 1), **{**finding.facts, "count": count}
-    )
-    return doubt._replace(finding=moved, cell=cell_name(row, cell[1]))
+    facts = {**finding.facts, "count": len(rows), "covers": rows}
+    moved = Finding.of(finding.code, replace(finding.place, line=rows[0] + 1), **facts)
+    return doubt._replace(finding=moved, cell=cell_name(rows[0], cell[1]))
 
 
 def _settled_rows(questions: RowQuestions) -> set[tuple[str, int]]:

@@ -31,6 +31,11 @@ class RowQuestions:
         """Return whether the clerk said in this import what a row is."""
         return record.row in self.answered_rows(record.file, record.sheet)
 
+    def has_answer(self, question: CellFinding) -> bool:
+        """Return whether the clerk said in this import what the row of a question is."""
+        rows = self.answered_rows(question.file or self.table.file, question.sheet)
+        return (question.finding.place.line or 0) - 1 in rows
+
     def answered_rows(self, file: str, sheet: str) -> set[int]:
         """Return the rows of a sheet, from 0, that this import has an answer about."""
         return RowAnswers(self.answers.get((file, sheet), {})).rows

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
+from decimal import Decimal
 
 from generator.core.system.shown_names import printable
 from generator.core.values.finding import Finding
@@ -46,8 +47,8 @@ class ParsedSources:
     grids: dict[tuple[str, str], Grid] = field(default_factory=dict)
     answers: dict[tuple[str, str], dict[str, Role]] = field(default_factory=dict)
     trial_sheets: list[TrialSheet] = field(default_factory=list)
-    # By file, the sheet and cell of each last balance that has not followed an edited amount.
-    left_behind: dict[str, set[tuple[str, str]]] = field(default_factory=dict)
+    # By file, the amounts by which the clerk's edits change closing balances.
+    shifts: dict[str, set[Decimal]] = field(default_factory=dict)
 
 
 def read_sources(sources: Iterable[tuple[str, bytes | Finding]], run: ImportRun) -> ParsedSources:
@@ -113,7 +114,7 @@ def _parse_workbook(file: str, workbook: Workbook, parsed: ParsedSources, run: I
         if has_edited_balances(recognised.drafts, edited):
             uploaded = recognise_tables(_same_sheets(workbook, edited), identity, sheet_context)
             following = following_balances(uploaded.drafts, recognised.drafts, edited, closings)
-            parsed.left_behind.setdefault(file, set()).update(following.left_behind)
+            parsed.shifts.setdefault(file, set()).update(following.shifts)
             if following.cells:
                 report.followed.setdefault(file, {}).update(following.cells)
                 followed = with_cells(edited, following.cells)

@@ -18,7 +18,7 @@ from generator.core.values.village import Village
 from generator.importer.account.cell_dispositions import Disposition, classify_cells, whole_sheet
 from generator.importer.recognise.draft_accounts import draft_accounts
 from generator.importer.recognise.draft_table import RecognisedWorkbook, draft_table, rows_of
-from generator.importer.recognise.identity.english_titles import english_item
+from generator.importer.recognise.identity.english_titles import english_item, english_scheme
 from generator.importer.recognise.identity.misfiled_sheets import meaning_finding, with_unclear_notes
 from generator.importer.recognise.identity.mixed_tables import mixed_columns, unsplit_accounts
 from generator.importer.recognise.identity.people_lists import item_of_people
@@ -311,13 +311,23 @@ def _item(
     try:
         name, slug = recognise_item(county_index, [*top_texts, grid.name, sheet.stem], grid, village)
     except UnidentifiedTableError:
-        if not export:
+        listed = export or _item_of_titled_list(grid, top_texts, sheet)
+        if not listed:
             raise
-        return export, given.slug
+        return listed, given.slug
     is_other_list = export not in ("", name) and county_index.items[name][-1].pays_in_batches
     if is_other_list and not is_all_welfare(grid, county_index.items[export][-1], county_index):
         return export, given.slug
     return name, given.slug or slug or _scheme_of_folders(sheet, name)
+
+
+def _item_of_titled_list(grid: Grid, titles: Sequence[str], sheet: SheetContext) -> str:
+    """Return the item of a list of people whose English title or file name says what is paid, or ""."""
+    index = sheet.context.directory
+    item = item_of_people(grid, titles, index)
+    if item and any(english_scheme(text, item, index, is_title=False) for text in (*titles[:1], sheet.stem)):
+        return item.name
+    return ""
 
 
 def _scheme_of_folders(sheet: SheetContext, item: str) -> str:

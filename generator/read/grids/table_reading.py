@@ -17,7 +17,7 @@ from generator.read.grids.answers import Answers
 from generator.read.grids.cell_findings import CellFinding, FindingFactory, answer_address
 from generator.read.grids.columns.column_plan import ColumnPlan
 from generator.read.grids.columns.sheet_units import SheetUnit
-from generator.read.grids.heading.header_rows import HeadingLabel
+from generator.read.grids.heading.header_rows import HeadingLabel, MappedColumn
 from generator.read.grids.heading.split_tables import SheetTable, row_texts
 from generator.read.grids.row_data.row_records import Record, TableRows
 from generator.read.grids.titles.sheet_book import SheetBook
@@ -47,7 +47,7 @@ class TableReading:
     # The currency that the sheet states for all its amounts, if the fields have another.
     other_currency: str = ""
     # By block and row, the column of an amount that is or may be red, and so may be a reversal.
-    red_doubts: dict[tuple[int, int], str] = field(default_factory=dict)
+    red_doubts: dict[tuple[int, int], MappedColumn] = field(default_factory=dict)
 
     @property
     def records(self) -> list[Record]:

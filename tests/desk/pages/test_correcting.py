@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+import shutil
+from pathlib import Path
 
 import pytest
 
@@ -11,12 +13,14 @@ from tests.support.desk.clerks import (
     Clerk,
     Page,
     enrolled,
+    git,
     hand_in,
     in_county,
     lean_git_county,
     ledger,
     reviewed,
 )
+from tests.support.sample import lean_sample, since_august
 
 pytestmark = pytest.mark.slow
 
@@ -61,3 +65,35 @@ def test_a_returned_sheet_marks_the_cell_that_its_reason_is_about(
 
     assert reason in page.text
     assert re.findall(r'class="returned" data-cell="(\w+)"', page.html) == cells
+
+
+def summary_county(folder: Path) -> Path:
+    """Return a county whose September statement has an expense and a closing that its ledger does not."""
+    root = since_august(lean_sample(folder, "finance", "finance_summary", "subsidy", "notice"))
+    village = root / "content/qingxi/qingshi"
+    for item in ("finance", "finance_summary"):
+        shutil.rmtree(village / item, ignore_errors=True)
+        (village / item).mkdir()
+    entries = "日期,摘要,类别,收入,支出,结余\n2026-09-01,上月结转,上月结转,,,1000\n"
+    entries += "2026-09-09,付电费,水电费,,606,394\n"
+    (village / "finance/2026-09.csv").write_text(entries, "utf-8")
+    statement = "type,item,amount\nOpening balance,Opening balance,1000\nExpense,Office costs,5\n"
+    statement += "Expense,Water and electricity,600\nClosing balance,Closing balance,395\n"
+    (village / "finance_summary/2026-09.csv").write_text(statement, "utf-8")
+    git(root, "init", "--quiet", "--initial-branch=main")
+    git(root, "add", "--all")
+    git(root, "commit", "--quiet", "--message=开始")
+    return root
+
+
+@in_county(summary_county)
+def test_a_statement_that_awaits_correction_opens_at_its_differences_from_the_ledger(clerk: Clerk):
+    form = {"village": "qingshi", "item": "finance_summary", "stem": "2026-09"}
+
+    page = clerk.follow(clerk.post("/works/correction", form))
+
+    pages = (page, clerk.get(f"{page.onward}?ask=1"))
+    marked = [re.findall(r'<tr class="[^"]* part" id="r(\d+)"', shown.html) for shown in pages]
+    # The desk adds row 5, for the total of the expenses.
+    assert sorted(marked) == [["3", "4", "5"], ["6"]]
+    assert page.text.count("待更正") == 2

@@ -121,7 +121,8 @@ def test_running_balances_follow_an_edited_amount_except_the_last(county: Path):
     page = edited(clerk, july_of(clerk), I3="2300")
 
     assert "有 1 处要改" in page.text
-    assert "应为 49,550.00" in page.text
+    assert "期末结余是多少" in page.text
+    assert "按各行算出来是 49550.00" in page.text
     assert "这是期末结余" in page.text
     page = edited(clerk, page, J5="49550")
     reviewed(clerk, hand_in(clerk, page, reason="金额抄错", closings="").onward)

@@ -51,6 +51,20 @@ def test_a_subtotal_is_answered_in_its_row(accountant):
     assert f"{READING} 相符" in press(accountant, page, "是小计，不另算").text
 
 
+def test_each_unverified_account_is_asked_about_by_name(accountant):
+    rows = (
+        "2026-10-01,上月结转,村集体,现金,0,",
+        "2026-10-09,修水渠,村集体,银行,,80",
+        "2026-10-10,收场地费,村集体,现金,50,",
+    )
+    sheet = "\n".join((f"{FIRST.name}2026年10月财务收支公开表", "日期,摘要,主体,账户,收入,支出", *rows))
+    page = drop(accountant, ("账.csv", sheet.encode()))
+
+    asked = [*questions(page), *questions(press(accountant, page, "先不核对"))]
+
+    assert [question.partition("：")[0] for question in asked] == ["村集体 现金", "村集体 银行"]
+
+
 def test_a_ledger_that_does_not_continue_last_month_waits_until_it_is_replaced(accountant):
     page = drop(accountant, replace(FIRST, opening=FIRST.opening + 540).ledger())
     assert (len(questions(page)), "差 540.00" in page.text, "提交这" in page.text) == (1, True, False)

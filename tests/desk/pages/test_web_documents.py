@@ -237,3 +237,19 @@ def test_the_form_says_why_a_tally_was_not_read(clerk: Clerk):
     sheet = "青石村村民委员会换届选举结果\n投票站,甲春,乙夏,机点,手点\n一,8,3,10,1\n二,6,7,9,4\n"
 
     assert "票数统计或编号：机点、手点" in clerk.put_in("结果.csv", sheet.encode()).text
+
+
+def test_an_election_s_advice_names_open_fields_and_its_warnings_are_on_the_page_that_submits(clerk: Clerk):
+    fields = {"名称": "村民委员会选举", "选举日": "2026-11-20"}
+    for row, (name, votes, result) in enumerate((("甲某一", "180", "当选"), ("甲某二", "310", "未当选"))):
+        candidate = {"姓名": name, "职务": "委员", "得票": votes, "结果": result, "备注": "近亲属回避"}
+        fields |= {f"候选人.{row}.{column}": text for column, text in candidate.items()}
+
+    page = filled(clerk, begun(clerk, "election"), fields)
+
+    assert "请在「离任人」里写全" in page.text
+    assert "类型: 换届" not in page.text
+    unfolded = page.html.partition('class="folds"')[0]
+    assert all(f'name="field.{name}"' in unfolded for name in ("类型", "离任人"))
+    notices = re.findall('<p class="notice">(.*?)</p>', clerk.get(f"{work_of(page)}/submit").html)
+    assert any("180" in notice and "310" in notice for notice in notices)

@@ -366,9 +366,7 @@ CELL_MEANINGS: dict[str, Wording] = {
         N_(
             "Give the passbook's closing balance or the total paid with --against, or write each reversal as a negative number, such as -200.00. If all these amounts are positive, you can also add --row {cell}={role}"
         ),
-        at_desk=N_(
-            "Write each reversal as a negative number, such as -200.00. If all these amounts are positive, mark this row as a record"
-        ),
+        at_desk=N_("A reversal is published as a negative number, such as -200.00, which you can also type"),
         in_sheet=N_(
             "Write each reversal as a negative number, such as -200.00, and remove the red from the rest"
         ),

@@ -768,18 +768,14 @@ SHEETS: dict[str, Wording] = {
     "sheet-hidden-rows": Wording(
         N_("Hidden rows ({rows}) would be published"),
         N_("Delete the rows that should not be published. To publish all of them, add --row {cell}={role}"),
-        at_desk=N_(
-            "Delete the rows that should not be published, and upload the file again. To publish all of them, mark this row as a record"
-        ),
+        at_desk=N_("Leave out each row that should not be published, and then confirm the rest"),
         in_sheet=N_("Show all rows, and delete those that should not be published"),
         example="表.xlsx Sheet1 A4 | rows=4 | cell=Sheet1:A4 | role=entry",
     ),
     "sheet-filtered": Wording(
         N_("Rows that a filter hides ({rows}) would be published"),
         N_("Delete the rows that should not be published. To publish all of them, add --row {cell}={role}"),
-        at_desk=N_(
-            "Delete the rows that should not be published, and upload the file again. To publish all of them, mark this row as a record"
-        ),
+        at_desk=N_("Leave out each row that should not be published, and then confirm the rest"),
         in_sheet=N_("Show all rows, and delete those that should not be published"),
         example="表.xlsx Sheet1 A4 | rows=4 | cell=Sheet1:A4 | role=entry",
     ),
@@ -1124,9 +1120,7 @@ SHEETS: dict[str, Wording] = {
     "sheet-struck-by-rule": Wording(
         N_("Rows that conditional formatting may strike out ({rows}) would be published"),
         N_("Delete the rows that should not be published. To publish all of them, add --row {cell}={role}"),
-        at_desk=N_(
-            "Delete the rows that should not be published, and upload the file again. To publish all of them, mark this row as a record"
-        ),
+        at_desk=N_("Leave out each row that should not be published, and then confirm the rest"),
         in_sheet=N_("Delete the rows that no longer apply, and remove the conditional formatting"),
         example="账.xlsx Sheet1 A4 | rows=4 | cell=Sheet1:A4 | role=entry",
     ),

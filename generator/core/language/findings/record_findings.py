@@ -902,6 +902,9 @@ RECORDS: dict[str, Wording] = {
             "If members were replaced, name each in the line “{key}: …”, spelt as in the record that elected them"
         ),
         NOTICE,
+        at_desk=N_(
+            "If the whole committee was elected, choose “General election” under “Type”. If members were replaced, name each under “Outgoing member”, spelt as in the record that elected them"
+        ),
         example="election/2026-02-10.csv | key=离任人",
     ),
     "editions-unordered": Wording(

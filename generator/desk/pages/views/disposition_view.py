@@ -86,8 +86,18 @@ def marks_of(
         for finding in (*tab.findings, *tab.read_back)
         if finding.finding.code in OPEN_CATEGORIES
     }
+    cells |= dict.fromkeys(negated_cells(report, tab.file, tab.sheet), "negated")
     cells |= {cell_name(*position): "withheld" for position in withheld}
     return GridMarks(cells, _pinned_column_classes(tables))
+
+
+def negated_cells(report: ImportReport, file: str, sheet: str) -> set[str]:
+    """Return the names of a sheet's cells whose red amounts were read as negative."""
+    return {
+        note.cell
+        for source, note in report.read_back()
+        if (source, note.sheet, note.finding.code) == (file, sheet, "sheet-red-negative")
+    }
 
 
 def _dispositions_by_row(

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from generator.check.arithmetic.row_arithmetic import PartTotals
 from generator.core.language import join_statements, join_texts, with_hint
@@ -42,11 +42,13 @@ class FieldView:
     messages: tuple[str, ...]
     is_wrong: bool
     role: str = ""
+    # A finding about the whole document names the field.
+    is_named: bool = False
 
     @property
     def is_spare(self) -> bool:
         """Return whether the form folds it away."""
-        return not (self.text or self.is_required or self.messages)
+        return not (self.text or self.is_required or self.messages or self.is_named)
 
 
 @dataclass(frozen=True, slots=True)
@@ -84,10 +86,12 @@ def document_view(
     by_field: FindingsByField = defaultdict(list)
     for finding in cell_findings:
         by_field[finding.cell].append(finding)
-    head = tuple(
+    named = [fact for finding in by_field[""] for fact in finding.finding.facts.values()]
+    views = (
         field_view(field, field.name, fields.get(field.name, ""), by_field[field.name])
         for field in item.schema.fields
     )
+    head = tuple(replace(view, is_named=view.name in named) for view in views)
     lists = tuple(_list(item, name, fields, by_field, wants_more=name == more) for name in item.parts)
     cells = [*head, *(cell for list_view in lists for row in list_view.rows for cell in row)]
     wrong = [(cell.name, cell.title, cell.messages[0]) for cell in cells if cell.is_wrong]

@@ -10,10 +10,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
+from generator.check.books.stated_balances import DISAGREEMENTS
 from generator.check.figures import money
 from generator.core.language import N_, _, join_texts, translate_term
 from generator.core.language.translate import ngettext
-from generator.desk.stores.import_cache import FIGURE_DIFFERS, OUTSIDE, ImportedUpload
+from generator.desk.stores.import_cache import FIGURE_DIFFERS, IGNORED_CODES, OUTSIDE, ImportedUpload
 from generator.desk.stores.uploads import Upload
 from generator.importer.import_results import ImportedTable
 from generator.importer.prove.given_figures import names_of
@@ -91,6 +92,16 @@ def changes_only_receipts(table: ImportedTable) -> bool:
     return bool(table.receipt_changes) and not any(sums.differs for sums in table.verdict.tallies)
 
 
+def awaits_correction(table: ImportedTable) -> bool:
+    """Return whether a table is as published, and has an error or differs from the ledger."""
+    findings = (cell_finding.finding for cell_finding in table.findings)
+    is_wrong = any(
+        finding.code in DISAGREEMENTS or (finding.is_error and finding.code not in IGNORED_CODES)
+        for finding in findings
+    )
+    return is_wrong and table.state == ImportState.SAME
+
+
 def status_of(table: ImportedTable, upload: Upload) -> str:
     """Return what the sums were checked against, or why they were not, for the clerk and the reviewer."""
     if table.is_proved or any(sums.differs for sums in table.verdict.tallies):
@@ -142,6 +153,8 @@ def headline(imported: ImportedUpload, doubt: str = "") -> str:
         return ngettext("{count} thing to fix", "{count} things to fix", imported.errors).format(
             count=imported.errors
         )
+    if not imported.tables and any(map(awaits_correction, imported.report.placed)):
+        return _("Awaiting correction")
     if not imported.tables:
         return _("Nothing to submit") if imported.report.placed else _("No table could be read yet")
     if any(account.is_asked for account in accounts):

@@ -38,6 +38,7 @@ class CellView:
     is_number: bool
     choices: tuple[str, ...] = ()  # the enum values of its column
     followed: str | None = None  # the former value, if it was recomputed after an edit
+    looks: tuple[str, ...] = ()  # see ``Grid.looks_of``
 
 
 @dataclass(frozen=True, slots=True)
@@ -201,6 +202,7 @@ class _SheetCells:
             is_number=cell.kind is Kind.NUMBER,
             choices=self.choices.get(column, ()) if row in self.record_rows else (),
             followed=followed,
+            looks=self.grid.looks_of(row, column) if was is None else (),
         )
 
 

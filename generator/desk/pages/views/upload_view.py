@@ -21,7 +21,7 @@ from generator.core.system.shown_names import mask_digits
 from generator.core.values.period import Period
 from generator.core.values.schemes import spelt_name
 from generator.desk.pages.views.diff_view import change_counts
-from generator.desk.pages.views.proof_view import ProofView, proof_of
+from generator.desk.pages.views.proof_view import ProofView, awaits_correction, proof_of
 from generator.desk.pages.views.row_choices import row_of
 from generator.desk.stores.import_cache import (
     SIDES_QUESTION,
@@ -34,7 +34,6 @@ from generator.importer.import_results import ImportedTable
 from generator.importer.recognise.guessed_categories import UNCONFIRMED_INCOME, side_of
 from generator.importer.staging.import_target import ImportState
 from generator.read.formats.cells.grid import Grid, parse_cell_name
-from generator.read.formats.cells.row_words import Role, answer_word
 from generator.read.grids.cell_findings import TO_CORRECT, CellFinding
 from generator.read.grids.row_data.row_records import Record
 from generator.subjects.finance.citations import without_citation
@@ -52,17 +51,6 @@ _STATES = {
 _IDENTITY_CODES = frozenset(
     {"period-kind", "period-outside", "item-not-applicable", "schema-not-valid", "sheet-twice"}
 )
-# By finding code, the only answers that the clerk may give to what the row is.
-ALLOWED_ANSWERS = {
-    "sheet-households": (Role.OTHER,),
-    "sheet-month-differs": (Role.ENTRY,),
-    "sheet-opening-earlier": (Role.OPENING,),
-    "sheet-note-meaning": (Role.OTHER,),
-    "sheet-total-name": (Role.TOTAL,),
-    "remark-differs": (Role.ENTRY,),
-    "sheet-party-is-village": (Role.ENTRY,),
-    "sheet-debt-side": (Role.ENTRY, Role.OTHER),
-}
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,6 +146,9 @@ def _table(table: ImportedTable, upload: Upload) -> TableView:
     draft = table.draft
     title, kind = _STATES[table.state]
     state = translate_message(title)
+    if awaits_correction(table):
+        state = _("Awaiting correction")
+        kind = "held"
     if table.replaces_nil:
         state = _("Corrects the earlier nil report")
         kind = "replaced"
@@ -205,7 +196,6 @@ class FindingView:
     is_in_picture: bool = False  # whether the cell came from a picture, whose crop can be shown
     asks_row: bool = False  # whether it asks what a row is
     sides: tuple[str, ...] = ()  # the debit and credit headings, if it asks what they mean
-    answers: tuple[str, ...] = ()  # the allowed answers, if not all are
 
 
 @dataclass(frozen=True, slots=True)
@@ -263,7 +253,6 @@ def finding_view(cell_finding: CellFinding, tab: Tab | None) -> FindingView:
         is_in_picture=finding.is_error and parse_cell_name(cell_finding.cell) in ocr_cells,
         asks_row=is_row_question(cell_finding),
         sides=_debit_credit_headings(cell_finding),
-        answers=tuple(map(answer_word, ALLOWED_ANSWERS.get(finding.code, ()))),
     )
 
 

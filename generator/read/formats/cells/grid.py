@@ -164,6 +164,11 @@ class Grid:
         """Return whether the grid came from a text file, whose cells have no types or formats."""
         return bool(self.widths)
 
+    def looks_of(self, row: int, column: int) -> tuple[str, ...]:
+        """Return how a cell is styled, where that may change its meaning: "red", "struck" or "white"."""
+        styled = {"red": self.red, "struck": self.struck, "white": self.unseen}
+        return tuple(look for look, cells in styled.items() if (row, column) in cells)
+
     def may_be_struck(self, row: int, column: int) -> bool:
         """Return whether a conditional format may strike a cell out."""
         return any(_is_in_range(row, column, cells) for cells in self.struck_by_rule)

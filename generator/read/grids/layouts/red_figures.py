@@ -61,14 +61,13 @@ def read_red_figures(reading: TableReading) -> Iterator[CellFinding]:
                 or column.field.role == "balance"
             ):
                 continue
-            name = column.field.name
             for row in _rows_red_by_rule(reading.filled, reading.table.rows, column):
-                reading.red_doubts[number, row] = name
+                reading.red_doubts[number, row] = column
             for row, sign in _read_signs(reading.filled, reading.table.rows, block, column):
                 if sign is _Sign.UNSURE:
-                    reading.red_doubts[number, row] = name
+                    reading.red_doubts[number, row] = column
                     continue
-                yield reading.reporter.finding(sign.value, row, column.index, under=name)
+                yield reading.reporter.finding(sign.value, row, column.index, under=column.field.name)
                 if sign is _Sign.NEGATIVE:
                     changed[row, column.index] = _negated(reading.filled.rows[row][column.index])
                     reading.red_doubts.pop((number, row), None)
@@ -77,10 +76,10 @@ def read_red_figures(reading: TableReading) -> Iterator[CellFinding]:
 
 def mark_red_doubts(reading: TableReading) -> None:
     """Give each record the column of its red amount in doubt. An import asks unless it is proved."""
-    if not reading.red_doubts:
-        return
     for record in reading.records:
-        record.red_column = reading.red_doubts.get((record.block, record.row), "")
+        if column := reading.red_doubts.get((record.block, record.row)):
+            record.red_column = column.field.name
+            record.is_reversible = _may_be_negative(reading.plan.blocks[record.block], column)
 
 
 def _read_signs(
@@ -109,8 +108,6 @@ def _read_signs(
     figures = [figure for figure in figures if figure.row not in totals]
     red_rows = _distinctly_red_rows(grid, block, figures)
     signs = _signs_by_totals(amounts, totals, red_rows) | signs_by_balance(grid, rows, block, column, amounts)
-    # If the sign distinguishes income from expense, negating a red amount would turn income into an expense.
-    may_be_negative = _allows_negative(column) and block.sides != BY_SIGN
     for figure in figures:
         sign = signs.get(figure.row)
         if figure.row not in red_rows or sign == 1:
@@ -122,7 +119,7 @@ def _read_signs(
             continue
         # Arithmetic decides the sign if it can, and otherwise the row's words do.
         is_negative = sign == -1 or figure.says_reversal or figure.says_refund
-        yield figure.row, _Sign.NEGATIVE if may_be_negative and is_negative else _Sign.UNSURE
+        yield figure.row, _Sign.NEGATIVE if is_negative and _may_be_negative(block, column) else _Sign.UNSURE
 
 
 def _rows_red_by_rule(grid: Grid, rows: Sequence[int], column: MappedColumn) -> list[int]:
@@ -139,6 +136,11 @@ def _rows_red_by_rule(grid: Grid, rows: Sequence[int], column: MappedColumn) -> 
 def _may_be_reversed(column: MappedColumn) -> bool:
     """Return whether red may mean money taken back in a column, even if that cannot be stored there."""
     return column.field.role == "amount" or _allows_negative(column)
+
+
+def _may_be_negative(block: TableBlock, column: MappedColumn) -> bool:
+    # If the sign distinguishes income from expense, negating a red amount would turn income into an expense.
+    return _allows_negative(column) and block.sides != BY_SIGN
 
 
 def _allows_negative(column: MappedColumn) -> bool:

@@ -79,6 +79,8 @@ class Record:
     is_lookalike: bool = False
     # The column of an amount that was read as positive, although it is or may be red.
     red_column: str = ""
+    # Writing that amount with a minus sign would make the row a reversal.
+    is_reversible: bool = False
     # The month of a ledger entry that states no day. Its date cell is empty.
     month: Period | None = None
     # The titles of the source file and sheet that the privacy scan reads together with the cells.

@@ -30,6 +30,13 @@ def test_a_list_takes_its_scheme_and_year_from_its_title():
     )
 
 
+def test_a_list_of_people_whose_title_says_what_is_paid_needs_no_item():
+    report = imported("a.csv", f"Rice subsidy list 2026 Q4\n{LIST}")
+
+    assert errors(report) == []
+    assert [table.draft.item.name for table in report.placed] == ["subsidy"]
+
+
 def test_a_year_beside_a_month_is_not_the_period():
     report = imported("a.csv", f"Tea subsidy October 2026\n{LIST}", "subsidy")
 

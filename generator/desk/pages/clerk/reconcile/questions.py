@@ -9,11 +9,18 @@ from enum import StrEnum
 from itertools import accumulate
 
 from generator.check.arithmetic.own_words import category_column
-from generator.core.language import translate_message
+from generator.check.books.stated_balances import DISAGREEMENTS
+from generator.check.figures import money
+from generator.core.language import _, translate_message, translate_term
+from generator.desk.pages.clerk.reconcile.row_buttons import (
+    ALLOWED_ANSWERS,
+    RowButton,
+    answer_button,
+    row_buttons,
+)
 from generator.desk.pages.views.proof_view import SumsView, proof_of
 from generator.desk.pages.views.row_choices import choices_made, row_of
 from generator.desk.pages.views.upload_view import (
-    ALLOWED_ANSWERS,
     CATEGORY_DOUBTS,
     Tab,
     is_about_identity,
@@ -38,6 +45,7 @@ from generator.importer.recognise.identity.welfare_rows import WELFARE_NAMES
 from generator.importer.staging.import_target import ImportState
 from generator.importer.write.whole_lists import PART_OF_PERIOD, ROWS_LOST
 from generator.privacy.detectors.placeholders import has_masked_name
+from generator.read.formats.cells.row_words import Role
 from generator.read.grids.cell_findings import HIDDEN, CellFinding, without_answered
 from generator.read.grids.row_data.row_answers import wording_of
 from generator.read.grids.row_data.row_records import Record
@@ -70,7 +78,11 @@ class QuestionTopic(StrEnum):
     WELFARE = "welfare"
     # Which standard category one of the village's custom categories counts as.
     WORD = "word"
+    # The closing balance after the clerk has changed an amount.
+    CLOSING = "closing"
     FIX = "fix"
+    # A statement's figure differs from the ledger's.
+    DISAGREEMENT = "disagreement"
     # Words in the sheet, such as a title, that the importer did not recognise.
     WORDING = "wording"
     # The amount in the passbook or on the payment order, to compare the sums with.
@@ -103,8 +115,17 @@ class SheetQuestion:
     account: SumsView | None = None
     entry: AskedEntry | None = None
     link: LinkOffer | None = None
-    # The rows and amounts that a suspected subtotal adds up.
+    # The rows and amounts that add up to the figure in question.
     parts: tuple[tuple[int, Decimal], ...] = ()
+
+    def buttons(self, tables: Sequence[ImportedTable]) -> list[RowButton]:
+        """Return the answers to a question about a row or a suspected subtotal."""
+        if self.finding is not None:
+            return row_buttons(self.finding, self.tab, tables)
+        return [
+            answer_button(_("A subtotal; do not count it again"), str(self.row), Role.TOTAL),
+            answer_button(_("No, it is a separate entry"), str(self.row), Role.ENTRY),
+        ]
 
 
 def questions_of(
@@ -165,6 +186,7 @@ def _topic_of(cell_finding: CellFinding) -> QuestionTopic | None:
         (QuestionTopic.NAMES, is_error and code in NAME_CODES),
         (QuestionTopic.PICTURE, code.startswith("picture-")),
         (QuestionTopic.WORDING, code == UNREAD and cell_finding.finding.facts["words"] != HIDDEN),
+        (QuestionTopic.CLOSING, "is_closing" in cell_finding.finding.facts),
         (QuestionTopic.FIX, is_error and code not in (FIGURE_DIFFERS, _WORD_DOUBT)),
     )
     return next((topic for topic, applies in topics if applies), None)
@@ -191,6 +213,7 @@ def _about_tables(
                 for question in _about_subtotals(upload, tab, table)
             )
             continue
+        yield from ((question.finding, question) for question in _about_disagreements(tab, table))
         largest = _largest_guesses(upload, table) - _untouched(upload, table)
         if table.state != ImportState.SAME:
             income = _rows_with(table, [UNCONFIRMED_INCOME]) - _untouched(upload, table)
@@ -262,6 +285,23 @@ def _about_words(tab: Tab, table: ImportedTable) -> Iterator[SheetQuestion]:
             yield SheetQuestion(
                 QuestionTopic.WORD, tab, record.row + 1, blocks=True, finding=cell_finding, entry=entry
             )
+
+
+def _about_disagreements(tab: Tab, table: ImportedTable) -> Iterator[SheetQuestion]:
+    """Yield each difference from the ledger, with the rows that state the figure or add up to it."""
+    schema = table.draft.item.schema
+    kind_column = schema.name_of("kind") or ""
+    for cell_finding in table.findings:
+        facts = cell_finding.finding.facts
+        if cell_finding.finding.code not in DISAGREEMENTS:
+            continue
+        parts = []
+        for record in table.draft.records:
+            amount = record.amount(schema.name_of("amount") or "")
+            is_of_side = translate_term(record.cells.get(kind_column, "")) == facts.get("side")
+            if is_of_side or money(amount) == facts["stated"]:
+                parts.append((record.row + 1, amount))
+        yield SheetQuestion(QuestionTopic.DISAGREEMENT, tab, finding=cell_finding, parts=tuple(parts))
 
 
 def _place(record: Record) -> tuple[str, str, int]:

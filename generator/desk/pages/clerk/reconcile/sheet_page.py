@@ -80,6 +80,7 @@ def sheet_page(context: AppContext, imported: ImportedUpload) -> str:
         number=number,
         question=question,
         asked=asked,
+        imported_tables=tables,
         findings=findings_of(imported, tab, _number("findings")),
         villages=village_choices(context.snapshot()),
         items=item_choices(imported.snapshot),

@@ -17,6 +17,7 @@ from generator.desk.stores.import_cache import ImportedUpload
 from generator.desk.stores.uploads import Upload
 from generator.desk.submissions.submission_message import COLUMN, DECIDED, LEFT_OUT
 from generator.importer.import_results import ImportedTable
+from generator.importer.prove.reading_doubts import covered_rows
 from generator.importer.recognise.identity.sheet_wording import CONFIRMATION
 from generator.importer.recognise.identity.welfare_rows import SHOWING
 from generator.importer.staging.import_target import ImportState
@@ -130,7 +131,16 @@ def document_answers(table: ImportedTable, upload: Upload) -> Iterator[tuple[str
 
 def _row_notes(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
     """Yield notes on the rows of which the clerk said what they are, such as an entry or a subtotal."""
-    choices = [choice for sheet in table.sheets for choice in choices_made(upload, *sheet)]
+    asked = {
+        (question.file or table.file, question.sheet, question.finding.place.line)
+        for question in table.answered
+    }
+    choices = [
+        choice
+        for sheet in table.sheets
+        for choice in choices_made(upload, *sheet)
+        if (*sheet, choice.row) not in asked
+    ]
     for word, title in answer_titles().items():
         rows = [choice.row for choice in choices if choice.title == title]
         if rows:
@@ -138,6 +148,14 @@ def _row_notes(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]
             text = _("The preparer chose “{answer}” for rows of the sheet ({count}): {places}")
             kind = DECIDED if ANSWERS[word] is Role.ENTRY else LEFT_OUT
             yield kind, text.format(count=len(rows), answer=title, places=places)
+    for question in table.answered:
+        # These questions quote only positions, so they may enter the public history.
+        message, _hint = question.finding.translated()
+        places = _joined_rows(row + 1 for row in covered_rows(question))
+        yield (
+            DECIDED,
+            _("{question}. The preparer confirmed: {places}").format(question=message, places=places),
+        )
 
 
 def _custom_word_notes(table: ImportedTable) -> Iterator[tuple[str, str]]:

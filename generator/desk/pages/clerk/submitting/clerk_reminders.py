@@ -5,7 +5,7 @@ a cell of its row, the note names the column, and the reviewer's page reads the 
 
 A "reminder" is a warning of the import. A note has the finding's code, the row numbers and the message, as in
 ``code [3, 5] text with {column}``. Findings that are "read back" become notes "by rule", and report values
-that the importer filled in.
+that the importer filled in. Their numbers are the sheet's rows, while a reminder's count the table's rows.
 """
 
 from __future__ import annotations
@@ -87,8 +87,11 @@ def _notes(
         rows = grouped.setdefault(
             (BY_RULE if cell_finding.is_read_back else REMINDED, cell_finding.finding.code, text), []
         )
-        if index is not None and index + 1 not in rows:
-            rows.append(index + 1)
+        if index is None:
+            continue
+        number = records[index].row + 1 if cell_finding.is_read_back else index + 1
+        if number not in rows:
+            rows.append(number)
     for (kind, code, text), rows in grouped.items():
         more = _(" ({count} such rows)").format(count=len(rows)) if len(rows) > _LISTED else ""
         numbers = join_list(map(str, rows[:_LISTED]))

@@ -75,7 +75,10 @@ def hand_in_notices(context: AppContext, imported: ImportedUpload) -> list[Other
     doubt = _(
         "Row {row} reads like “{category}”. Unanswered, it may be counted wrongly, and the reviewer is told."
     )
-    weighty = (finding for finding in findings if finding.code in _SAID_AGAIN)
+    weighty = [finding for finding in findings if finding.code in _SAID_AGAIN]
+    if imported.upload.document is not None:
+        # A form leads straight to the page that submits, so the clerk has not seen its warnings yet.
+        weighty = [located.finding for _file, located in imported.findings if not located.is_read_back]
     notices = [
         *upload_notices(imported),
         *(

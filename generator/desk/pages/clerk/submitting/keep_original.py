@@ -14,6 +14,7 @@ from dataclasses import dataclass, replace
 from generator.core.language import _
 from generator.core.values.village import Village
 from generator.desk.pages.clerk.submitting.build_submission import register_of
+from generator.desk.pages.views.disposition_view import negated_cells
 from generator.desk.stores.import_cache import ImportedUpload
 from generator.desk.stores.original_store import (
     Original,
@@ -156,18 +157,25 @@ def _sheet(source: _Source, file: str, grid: Grid, fields: _Fields) -> OriginalS
     headings = {column: name for row in fields.values() for column, name in row.items()}
     added = {*grid.added, *_added_columns(source, file, grid)}
     first = min(fields)
+    negated = negated_cells(report, file, grid.name)
 
     def cell(row: int, column: int) -> OriginalCell:
-        is_hidden = is_shared or row in grid.hidden_rows or column in grid.hidden_columns
-        if column in added or (is_hidden and column not in fields.get(row, ())):
+        is_hidden = row in grid.hidden_rows or column in grid.hidden_columns
+        if column in added or ((is_shared or is_hidden) and column not in fields.get(row, ())):
             return OriginalCell("")
         stored_cell = grid.rows[row][column]
         edit = edits.get((file, grid.name, cell_name(row, column)))
         is_named = row in fields or (row > first and stored_cell.number is not None)
+        looks = grid.looks_of(row, column)
+        if is_hidden:
+            looks += ("hid",)
+        if cell_name(row, column) in negated:
+            looks += ("negated",)
         return OriginalCell(
             source.shown(stored_cell.text, is_personal=column in personal),
             headings.get(column, "") if is_named else "",
             edit and source.shown(edit, is_personal=column in personal),
+            looks,
         )
 
     table = {row: [cell(row, column) for column in range(grid.width)] for row in range(len(grid.rows))}

@@ -9,11 +9,12 @@ from collections.abc import Iterator
 from itertools import combinations
 
 from generator.check.figures import money
-from generator.core.language import _, join_list, join_texts, pgettext
+from generator.core.language import _, join_list, join_texts, pgettext, translate_term, with_label
 from generator.core.values.table import ZERO
 from generator.desk.pages.board.entries import Button
 from generator.desk.pages.clerk.reconcile.comparison import opening_gaps
 from generator.desk.pages.clerk.reconcile.questions import QuestionTopic, SheetQuestion, questions_of
+from generator.desk.pages.clerk.reconcile.row_buttons import likely_roles
 from generator.desk.pages.clerk.submitting.submit_draft import asks_why
 from generator.desk.pages.township.packet.row_question import (
     RowQuestion,
@@ -23,14 +24,12 @@ from generator.desk.pages.township.packet.row_question import (
 )
 from generator.desk.pages.township.packet.village_month import DraftLedger, VillageMonth
 from generator.desk.pages.views.proof_view import SumsView, proof_of
-from generator.desk.pages.views.row_choices import answer_titles
-from generator.desk.pages.views.upload_view import finding_view, tabs_of
+from generator.desk.pages.views.upload_view import tabs_of
 from generator.desk.stores.import_cache import OUTSIDE, ImportedUpload
 from generator.desk.stores.month_checks import BankState, MonthCheck
 from generator.desk.stores.uploads import Upload
 from generator.desk.web.app_context import AppContext, current_context
 from generator.importer.recognise.bank_statements import may_share_account, share_most_payments
-from generator.read.formats.cells.row_words import Role, answer_word
 
 
 def ledger_questions(context: AppContext, source: VillageMonth, check: MonthCheck) -> Iterator[RowQuestion]:
@@ -58,11 +57,10 @@ def ledger_questions(context: AppContext, source: VillageMonth, check: MonthChec
     for account in unproved_accounts(draft, check):
         skip = _answer(_("Skip this check"), draft.upload, "figures", act="skip", account=account.key)
         text = _("The sheet has no total or balance to check against.")
-        yield RowQuestion(
-            _("What was the actual balance at the end of the month?"),
-            text,
-            [_sheet_button(_("Enter the balance"), draft.upload), skip],
-        )
+        heading = _("What was the actual balance at the end of the month?")
+        if len(draft.table.verdict.tallies) > 1:
+            heading = with_label(join_texts(" ", map(translate_term, account.sums.names)), heading)
+        yield RowQuestion(heading, text, [_sheet_button(_("Enter the balance"), draft.upload), skip])
     buttons = [
         Button(_("Preview and submit"), f"/works/{draft.upload.key}/submit"),
         _set_aside_button(source, draft),
@@ -224,20 +222,20 @@ def _about_other_months(source: VillageMonth) -> Iterator[RowQuestion]:
 
 
 def _about_sheet(context: AppContext, source: VillageMonth, draft: DraftLedger) -> Iterator[RowQuestion]:
-    buttons = [
-        _sheet_button(_("Open the sheet"), draft.upload),
-        files_button(_("Replace the ledger"), source, act="replace"),
-    ]
+    open_sheet = _sheet_button(_("Open the sheet"), draft.upload)
+    buttons = [open_sheet, files_button(_("Replace the ledger"), source, act="replace")]
     for question in sheet_questions(context, draft):
         if not question.blocks and question.topic is not QuestionTopic.WORDING:
             continue
         if question.topic is QuestionTopic.SUBTOTAL:
             yield _about_subtotal(draft, question)
-        elif question.topic is QuestionTopic.ROW and (asked := _about_row(draft, question)):
-            yield asked
         elif question.finding:
             finding = question.finding.finding
-            yield RowQuestion(finding.desk_message, finding.desk_hint, buttons)
+            if question.topic is QuestionTopic.ROW and likely_roles(question.finding):
+                heading = _("What is row {row}?").format(row=question.row)
+                yield RowQuestion(heading, finding.desk_message, [*_row_answers(draft, question), open_sheet])
+            else:
+                yield RowQuestion(finding.desk_message, finding.desk_hint, buttons)
     if not draft.table.is_sound:
         yield RowQuestion(
             _("Can be submitted once errors are fixed"), draft.imported.summary.problem, buttons
@@ -249,44 +247,22 @@ def _about_subtotal(draft: DraftLedger, question: SheetQuestion) -> RowQuestion:
         row=question.row, count=len(question.parts)
     )
     amount = sum((part for _row, part in question.parts), ZERO)
-    answers = {
-        Role.TOTAL: _("A subtotal; do not count it again"),
-        Role.ENTRY: _("No, it is a separate entry"),
-    }
     return RowQuestion(
         heading,
         _(
             "This row is {amount} yuan, which is exactly the difference from the sheet's total. "
             "It may have been counted twice."
         ).format(amount=money(amount)),
-        [
-            _row_answer(label, draft, question, f"{question.row}={answer_word(role)}")
-            for role, label in answers.items()
-        ],
+        _row_answers(draft, question),
     )
 
 
-def _about_row(draft: DraftLedger, question: SheetQuestion) -> RowQuestion | None:
-    """Return the question of what a row is, if the importer has narrowed down the answers."""
-    assert question.finding is not None
-    asked = finding_view(question.finding, question.tab)
-    titles = answer_titles([draft.table])
-    likely = question.finding.finding.facts.get("answer")
-    words = asked.answers or ((str(likely), answer_word(Role.ENTRY)) if likely else ())
-    buttons = [
-        _row_answer(titles[word], draft, question, f"{asked.cell}={word}") for word in words if word in titles
+def _row_answers(draft: DraftLedger, question: SheetQuestion) -> list[Button]:
+    tab = question.tab
+    return [
+        _answer(button.label, draft.upload, "rows", file=tab.file, sheet=tab.sheet, **button.fields)
+        for button in question.buttons([draft.table])
     ]
-    if not buttons:
-        return None
-    if len(buttons) == 1:
-        buttons.append(_sheet_button(_("Open the sheet"), draft.upload))
-    return RowQuestion(_("What is row {row}?").format(row=question.row), asked.message, buttons)
-
-
-def _row_answer(label: str, draft: DraftLedger, question: SheetQuestion, answer: str) -> Button:
-    return _answer(
-        label, draft.upload, "rows", file=question.tab.file, sheet=question.tab.sheet, answer=answer
-    )
 
 
 def _answer(label: str, upload: Upload, route: str, **fields: str) -> Button:
