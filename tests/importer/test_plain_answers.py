@@ -89,7 +89,7 @@ def test_two_encodings_in_one_file_are_reported_at_the_line_where_the_second_beg
 
     with pytest.raises(TextProblem) as caught:
         new_text(content)
-    assert (caught.value.code, caught.value.line) == ("sheet-encoding", 3)
+    assert (caught.value.code, caught.value.line) == ("file-encoding", 3)
 
 
 def test_a_format_s_own_words_are_part_of_a_text():

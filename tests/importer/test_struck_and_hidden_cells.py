@@ -83,10 +83,10 @@ redden = with_font("D5:D5", color="FFFF0000")
 strike_by_rule = with_rule(strike=True)
 redden_by_rule = with_rule(color="FFFF0000")
 CHANGES = [
-    (strike_row, "A5:sheet-struck-rows"),
+    (strike_row, "A5:sheet-struck-cells"),
     (with_font("D5:D5", strike=True), "D5:sheet-struck-cells"),
-    (with_font("D5:D5", color="FFFFFFFF"), "D5:sheet-unseen-cells"),
-    (filter_rows, "A4:sheet-filtered"),
+    (with_font("D5:D5", color="FFFFFFFF"), "D5:sheet-struck-cells"),
+    (filter_rows, "A4:sheet-hidden-rows"),
     (strike_by_rule, "A5:sheet-struck-by-rule"),
     (redden_by_rule, "D5:sheet-red-figure"),
 ]
@@ -180,7 +180,7 @@ def test_a_row_of_an_old_workbook_that_is_struck_out_is_asked_about():
 
     content = xls([*cells(BOOK)[:4], []], after=after)
 
-    assert errors(put(("表.xls", content))) == ["A5:sheet-struck-rows"]
+    assert errors(put(("表.xls", content))) == ["A5:sheet-struck-cells"]
 
 
 def test_hidden_rows_and_columns_of_an_old_workbook_are_asked_about():

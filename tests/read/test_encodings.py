@@ -71,7 +71,7 @@ def test_an_old_version_with_a_tie_keeps_its_reading():
     ids=["csv", "yaml"],
 )
 def test_an_imported_table_with_a_tie_is_refused(name, content):
-    assert [entry.finding.code for entry in open_workbook(content, name)[1]] == ["sheet-encoding"]
+    assert [entry.finding.code for entry in open_workbook(content, name)[1]] == ["file-encoding"]
 
 
 def test_an_imported_document_with_a_tie_is_refused():

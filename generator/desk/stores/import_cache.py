@@ -71,11 +71,8 @@ _ROW_QUESTIONS = (
     "sheet-party-is-village",
     "sheet-opening-earlier",
     "sheet-hidden-rows",
-    "sheet-filtered",
-    "sheet-struck-rows",
     "sheet-struck-cells",
     "sheet-struck-by-rule",
-    "sheet-unseen-cells",
     "sheet-red-figure",
 )
 SIDES_QUESTION = "sheet-sides-open"

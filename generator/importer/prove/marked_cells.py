@@ -50,7 +50,7 @@ def _new_records(questions: RowQuestions) -> list[Record]:
 
 def _about_hidden(questions: RowQuestions, records: Sequence[Record], grid: Grid) -> Iterator[CellFinding]:
     hidden = [record for record in records if record.row in grid.hidden_rows]
-    yield from _ask_once(questions, "sheet-filtered" if grid.is_filtered else "sheet-hidden-rows", hidden)
+    yield from _ask_once(questions, "sheet-hidden-rows", hidden)
 
 
 def _about_struck_by_rule(
@@ -85,17 +85,11 @@ def _about_struck(questions: RowQuestions, record: Record, grid: Grid) -> Iterat
         for name, column in draft.columns[record.block].items()
         if column < grid.width and not grid.rows[record.row][column].is_blank
     }
-    for code, positions in (("sheet-struck-cells", grid.struck), ("sheet-unseen-cells", grid.unseen)):
-        affected = positions - grid.typed
-        names = [name for name, column in columns.items() if (record.row, column) in affected]
-        if not names:
-            continue
-        # A row counts as struck out if more than half of its filled cells are.
-        is_struck_row = positions is grid.struck and 2 * len(names) > len(columns)
+    marked = (grid.struck | grid.unseen) - grid.typed
+    names = [name for name, column in columns.items() if (record.row, column) in marked]
+    if names:
         cells = _abbreviated_list([cell_name(record.row, columns[name]) for name in names])
-        facts = {"rows": record.row + 1, "cells": cells, **_how_to_confirm(record)}
-        yield questions.ask("sheet-struck-rows" if is_struck_row else code, record, names[0], **facts)
-        return
+        yield questions.ask("sheet-struck-cells", record, names[0], cells=cells, **_how_to_confirm(record))
 
 
 def _how_to_confirm(record: Record) -> dict[str, str]:

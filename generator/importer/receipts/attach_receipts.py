@@ -295,7 +295,7 @@ def _find_cell(
     schema = location.item.schema if location.key else config.catalogue.register.schema
     if location.item.is_private:
         return refused(
-            "attach-refused", why=_("this item lists people's names, and names in an image cannot be masked")
+            "receipt-refused", why=_("this item lists people's names, and names in an image cannot be masked")
         )
     if schema.name_of(ROLE) is None or (location.key and location.item.is_document):
         return refused("attach-no-column", item=location.item.title)
@@ -315,7 +315,7 @@ def _find_cell(
         if index is None:
             return refused("attach-unregistered")
         if rows.cell(index, "类型") == RegisterKind.NOTHING_TO_REPORT:
-            return refused("attach-refused", why=_("this period is registered as “nothing this period”"))
+            return refused("receipt-refused", why=_("this period is registered as “nothing this period”"))
         return outcome, _Cell(rows, index)
     index = rows.index_of(dict(zip(schema.primary_key, location.key, strict=False)))
     if index is None or len(location.key) != len(schema.primary_key):

@@ -190,8 +190,8 @@ def cases() -> Iterator[Case]:
     yield Case("attach-no-column", photograph(), item="finance_summary", stem="2025Q4", key="1")
     yield Case("attach-broken-table", photograph(), stem="2026-03")
     yield Case("attach-unregistered", photograph(), stem="2026-03", key="")
-    yield Case("attach-refused", photograph(), item="subsidy", stem="2025Q4--elderly", key="")
-    yield Case("attach-refused", photograph(), item="subsidy", stem="2025Q4--elderly", key="1")
+    yield Case("receipt-refused", photograph(), item="subsidy", stem="2025Q4--elderly", key="")
+    yield Case("receipt-refused", photograph(), item="subsidy", stem="2025Q4--elderly", key="1")
     yield Case("private-citizen-id", paper(f"ID {citizen(rng)}"), "a.pdf")
     yield Case("private-mobile", paper(f"Tel {mobile(rng)}"), "a.pdf")
     yield Case("private-mobile", photograph(), caption=f"电费 {mobile(rng)}")
@@ -253,7 +253,7 @@ def test_a_period_declared_empty_has_no_receipts(tmp_path: Path):
     register = (root / REGISTER).read_text(encoding="utf-8")
     written(root, REGISTER, register + "财务收支,2026-03,1,本期无,报账员,村务监督委员会,2026-04-03,,,,\n")
 
-    assert codes(attached(root, spot_in(root, stem="2026-03"), offer())) == ["attach-refused"]
+    assert codes(attached(root, spot_in(root, stem="2026-03"), offer())) == ["receipt-refused"]
 
 
 def test_a_missing_receipt_cannot_be_detached(tmp_path: Path):

@@ -133,9 +133,9 @@ FILES: dict[str, tuple[str, Callable[[], bytes], str]] = {
     ),
     "a PDF": ("表.xlsx", lambda: b"%PDF-1.7\n", ":sheet-other"),
     "a photograph": ("表.xlsx", lambda: b"\xff\xd8\xff\xe0 JFIF", ":sheet-other"),
-    "two encodings": ("表.csv", mixed, "4:sheet-encoding"),
-    "bytes of no encoding": ("表.csv", lambda: b"a,b\r\n\xff\xff,1\r\n", "2:sheet-encoding"),
-    "half of a UTF-16 character": ("表.txt", lambda: "青石村".encode("utf-16") + b"\x01", "1:sheet-encoding"),
+    "two encodings": ("表.csv", mixed, "4:file-encoding"),
+    "bytes of no encoding": ("表.csv", lambda: b"a,b\r\n\xff\xff,1\r\n", "2:file-encoding"),
+    "half of a UTF-16 character": ("表.txt", lambda: "青石村".encode("utf-16") + b"\x01", "1:file-encoding"),
     "a null byte in a text": ("表.csv", lambda: b"a,b\n1,2\n3,\0" + b"4\n5,6" * 20, "3:file-nul"),
     "quotes that do not close": ("表.csv", lambda: b'a,"b\r\n1,2\r\n', "1:csv-syntax"),
 }

@@ -732,13 +732,6 @@ SHEETS: dict[str, Wording] = {
     **DOCUMENTS,
     **CELL_MEANINGS,
     **BOOKS,
-    "sheet-encoding": Wording(
-        N_("The text encoding cannot be determined: {why}"),
-        N_(
-            "Open and check it in WPS or Excel, save it as “CSV UTF-8 (Comma delimited)” or xlsx, then import"
-        ),
-        example="表.csv 第 1 行 | why=文件已损坏、混用了几种编码，或者用了不支持的编码",
-    ),
     "sheet-notes": Wording(
         N_("Some cells have comments; the comments were not imported"),
         N_("If a comment should be published, copy it to the remarks column"),
@@ -766,14 +759,7 @@ SHEETS: dict[str, Wording] = {
         example="表.xlsx",
     ),
     "sheet-hidden-rows": Wording(
-        N_("Hidden rows ({rows}) would be published"),
-        N_("Delete the rows that should not be published. To publish all of them, add --row {cell}={role}"),
-        at_desk=N_("Leave out each row that should not be published, and then confirm the rest"),
-        in_sheet=N_("Show all rows, and delete those that should not be published"),
-        example="表.xlsx Sheet1 A4 | rows=4 | cell=Sheet1:A4 | role=entry",
-    ),
-    "sheet-filtered": Wording(
-        N_("Rows that a filter hides ({rows}) would be published"),
+        N_("Rows that are hidden or filtered out ({rows}) would be published"),
         N_("Delete the rows that should not be published. To publish all of them, add --row {cell}={role}"),
         at_desk=N_("Leave out each row that should not be published, and then confirm the rest"),
         in_sheet=N_("Show all rows, and delete those that should not be published"),
@@ -1084,37 +1070,17 @@ SHEETS: dict[str, Wording] = {
         NOTICE,
         example="账.xlsx I4「支出」 | column=支出 | count=12",
     ),
-    "sheet-struck-rows": Wording(
-        N_("Row {rows} is struck out, but would be published"),
-        N_(
-            "Delete what no longer applies, and update the total. To publish the row as it is, add --row {cell}={role}"
-        ),
-        at_desk=N_(
-            "If the row no longer applies, leave it out; otherwise, correct the cell or mark the row as a record"
-        ),
-        in_sheet=N_("Delete anything that no longer applies, and remove the strikethrough from the rest"),
-        example="账.xlsx Sheet1 D6 | rows=6 | cell=Sheet1:D6 | role=entry",
-    ),
     "sheet-struck-cells": Wording(
-        N_("There is struck-out text in {cells}, which would be published"),
+        N_("The text in {cells} is struck out or is white and cannot be seen, but would be published"),
         N_(
             "Delete what no longer applies, and update the total. To publish the row as it is, add --row {cell}={role}"
         ),
         at_desk=N_(
             "If the row no longer applies, leave it out; otherwise, correct the cell or mark the row as a record"
         ),
-        in_sheet=N_("Delete anything that no longer applies, and remove the strikethrough from the rest"),
-        example="账.xlsx Sheet1 D6 | cells=D6 | cell=Sheet1:D6 | role=entry",
-    ),
-    "sheet-unseen-cells": Wording(
-        N_("The text in {cells} is white and cannot be seen, but would be published"),
-        N_(
-            "Delete what no longer applies, and update the total. To publish the row as it is, add --row {cell}={role}"
+        in_sheet=N_(
+            "Delete anything that no longer applies, and remove the strikethrough or the white colour from the rest"
         ),
-        at_desk=N_(
-            "If the row no longer applies, leave it out; otherwise, correct the cell or mark the row as a record"
-        ),
-        in_sheet=N_("Change the text colour to black, and delete anything that should not be published"),
         example="账.xlsx Sheet1 D6 | cells=D6 | cell=Sheet1:D6 | role=entry",
     ),
     "sheet-struck-by-rule": Wording(

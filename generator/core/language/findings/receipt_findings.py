@@ -18,8 +18,10 @@ RECEIPTS: dict[str, Wording] = {
         example="finance/2026-02.csv 第 4 行「票据」",
     ),
     "receipt-refused": Wording(
-        N_("No receipts can be attached to this period: {why}"),
-        N_("Delete the receipt from this row of the register"),
+        N_("No receipts can be attached here: {why}"),
+        N_(
+            "Keep the receipt in the paper files, where it can be inspected in person. If it is already in the register, delete it there"
+        ),
         example="publications.csv 第 2 行「票据」 | why=这一项列着个人的姓名，图上的遮不住",
     ),
     "receipt-missing": Wording(
@@ -133,11 +135,6 @@ ATTACHING: dict[str, Wording] = {
             "First enter this period in the register (who prepared it, who reviewed it), then attach receipts to the whole period"
         ),
         example="publications.csv",
-    ),
-    "attach-refused": Wording(
-        N_("No receipts can be attached here: {why}"),
-        N_("Keep the receipt in the paper files, where it can be inspected in person when needed"),
-        example="publications.csv | why=这一项列着个人的姓名，图上的遮不住",
     ),
     "attach-erased": Wording(
         N_("The county has permanently deleted this image, so it cannot be attached again. Reason: {reason}"),

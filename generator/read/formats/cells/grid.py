@@ -120,7 +120,6 @@ class Grid:
     hidden_rows: frozenset[int] = frozenset()
     hidden_columns: frozenset[int] = frozenset()
     is_hidden: bool = False
-    is_filtered: bool = False
     counts_from_1904: bool = False
     # The rows that have a note in any sheet of the workbook.
     noted_rows: frozenset[int] = frozenset()
@@ -196,7 +195,6 @@ class SheetDetails:
     merges: list[Merge] = field(default_factory=list)
     hidden_rows: set[int] = field(default_factory=set)
     hidden_columns: set[int] = field(default_factory=set)
-    is_filtered: bool = False
     struck: set[tuple[int, int]] = field(default_factory=set)
     unseen: set[tuple[int, int]] = field(default_factory=set)
     struck_by_rule: list[str] = field(default_factory=list)
@@ -234,7 +232,6 @@ class SheetDetails:
             hidden_rows=frozenset(self.hidden_rows),
             hidden_columns=frozenset(self.hidden_columns),
             is_hidden=self.is_hidden,
-            is_filtered=self.is_filtered,
             counts_from_1904=counts_from_1904,
             noted_rows=noted_rows,
             struck=frozenset(self.struck),

@@ -158,7 +158,7 @@ def new_text(content: bytes) -> Decoded:
     from generator.read.formats.encoding_doubt import encoding_doubt
 
     line, why = encoding_doubt(content)
-    raise TextProblem("sheet-encoding", line, {"why": why})
+    raise TextProblem("file-encoding", line, {"why": why})
 
 
 def null_line(content: bytes, text: str | None) -> int:

@@ -136,8 +136,6 @@ class _OdsReader:
             )
             self._columns = []
             self._blank_rows = 0
-        elif name == "filter" and self._sheets:
-            self._mark_filtered()
         elif name == "conditional-format":
             self._range = qualified.get(f"{_EXTENSION}target-range-address", "")
         elif name == "condition":
@@ -161,10 +159,6 @@ class _OdsReader:
     def _count_last_sheet(self) -> None:
         if self._sheets:
             self._size.count_sheet(self._sheets[-1])
-
-    def _mark_filtered(self) -> None:
-        for sheet in self._sheets:
-            sheet.is_filtered |= bool(sheet.hidden_rows)
 
     def _start_column(self, attributes: dict[str, str]) -> None:
         first = len(self._columns)

@@ -89,7 +89,6 @@ def _grid(workbook: Any, stream: bytes, index: int) -> Grid:
         hidden_rows=frozenset(hidden_rows),
         hidden_columns=frozenset(columns),
         is_hidden=bool(sheet.visibility),
-        is_filtered=False,
         struck=frozenset(struck),
         struck_by_rule=ruled.struck,
         unseen=frozenset(white_on_white),

@@ -146,8 +146,6 @@ class _SheetReader:
                 self._hide_columns(range(first, last))
         elif name == "mergeCell":
             self._sheet.merges.append(_merge(attributes["ref"]))
-        elif name == "filterColumn":
-            self._sheet.is_filtered = True
         elif name == "strike":
             self._is_struck |= is_on(attributes)
         elif name == "sheetView":
