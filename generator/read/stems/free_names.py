@@ -22,7 +22,7 @@ from generator.core.values.publication_log import NAME as LOG
 from generator.read.folders.shown_files import ShownFiles
 from generator.read.folders.source_file import read_bytes
 from generator.read.folders.stored_files import is_named_freely, item_of_path, record_stem
-from generator.read.stems.stem_book import StemBook, Version
+from generator.read.stems.stem_book import FileContent, StemBook
 
 # The name and the bytes of each file of one item in one village.
 _Files = tuple[tuple[str, bytes], ...]
@@ -77,7 +77,7 @@ class _ItemFolder:
         self._path = folder.relative_to(root).as_posix()
         self._shown = ShownFiles(root / LOG)
         self._logged = self._shown.stems_in(self._path)
-        self._version = cache(partial(Version, self._item, item=cache(self._load_item)))
+        self._version = cache(partial(FileContent, self._item, item=cache(self._load_item)))
         self._files = [self._version(name, content) for name, content in files]
 
     @cached_property
@@ -98,9 +98,9 @@ class _ItemFolder:
             book.assign(files)
         return book.stems
 
-    def _committed_states(self) -> Iterator[list[Version]]:
+    def _committed_states(self) -> Iterator[list[FileContent]]:
         """Yield the files after each commit that changed any of them, oldest first."""
-        files: dict[str, Version] = {}
+        files: dict[str, FileContent] = {}
         with BlobReader(self._root) as reader:
             for changes in changed_blobs(self._root, self._path.rpartition("/")[0] or "."):
                 paths = [path for path in changes if item_of_path(path) == self._item and _is_record(path)]

@@ -16,7 +16,7 @@ from generator.read.tables.csv_file import read_csv
 from generator.read.tables.table_reader import TableReader
 
 
-class Heading(NamedTuple):
+class StatedHeading(NamedTuple):
     """A record's title, its date, and the period that its stem would have."""
 
     title: str = ""
@@ -24,13 +24,13 @@ class Heading(NamedTuple):
     period: Period | None = None
 
 
-def heading_of(item: DisclosureItem, content: bytes, name: str) -> Heading:
+def heading_of(item: DisclosureItem, content: bytes, name: str) -> StatedHeading:
     """Return what the file called ``name`` states. A ledger has no title, and its date is its period."""
     if format_of(name) not in item.formats:
-        return Heading()
+        return StatedHeading()
     if not item.is_document:
         period = _ledger_period(item, content, name)
-        return Heading("", period.start, period) if period else Heading()
+        return StatedHeading("", period.start, period) if period else StatedHeading()
     fields = fields_of(item, content, name)
     title = fields.get(item.schema.name_of("lead") or "", "")
     day = fields.get(item.schema.name_of("date") or "", "")
@@ -38,9 +38,9 @@ def heading_of(item: DisclosureItem, content: bytes, name: str) -> Heading:
         day = fields.get(item.in_force.first, "")
     stated = period_in_name(day)
     if stated is None:
-        return Heading(title)
+        return StatedHeading(title)
     period = Period.holding(stated.start, "year") if item.cadence == "standing" else stated
-    return Heading(title, stated.start, period)
+    return StatedHeading(title, stated.start, period)
 
 
 def _ledger_period(item: DisclosureItem, content: bytes, name: str) -> Period | None:

@@ -17,11 +17,11 @@ from itertools import count
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import is_slug, read_stem, stem_of
 from generator.read.folders.stored_files import book_in_name, is_named_freely, record_stem
-from generator.read.stems.headings import Heading, heading_of
+from generator.read.stems.headings import StatedHeading, heading_of
 
 
 @dataclass(frozen=True)
-class Version:
+class FileContent:
     """One version of a file. ``item`` loads its schema, which most files do not need for their stem."""
 
     folder: str
@@ -35,10 +35,10 @@ class Version:
         return hashlib.sha256(self.content).hexdigest()
 
     @cached_property
-    def heading(self) -> Heading:
+    def heading(self) -> StatedHeading:
         """Return the title and the date that the file states."""
         item = self.item()
-        return heading_of(item, self.content, self.name) if item else Heading()
+        return heading_of(item, self.content, self.name) if item else StatedHeading()
 
     @property
     def is_free(self) -> bool:
@@ -71,21 +71,24 @@ class StemBook:
     """
 
     def __init__(
-        self, logged: Mapping[str, str], is_online: Callable[[str], bool], history: Iterable[Version] = ()
+        self,
+        logged: Mapping[str, str],
+        is_online: Callable[[str], bool],
+        history: Iterable[FileContent] = (),
     ) -> None:
         self._logged = logged
         self._is_online = is_online
         # The last stem of every file, including those that have since been renamed or deleted.
         self.stems: dict[str, str] = {}
         # The last version of each record; None if a purge erased it, or a shallow clone lacks it.
-        self._records: dict[str, Version | None] = dict.fromkeys(sorted(logged.values()))
+        self._records: dict[str, FileContent | None] = dict.fromkeys(sorted(logged.values()))
         for version in history:
             if version.digest in logged:
                 self._records[logged[version.digest]] = version
         # The file that has each stem, among those that are being assigned.
-        self._owners: dict[str, Version] = {}
+        self._owners: dict[str, FileContent] = {}
 
-    def assign(self, files: Iterable[Version]) -> None:
+    def assign(self, files: Iterable[FileContent]) -> None:
         """Give stems to ``files``, which exist together.
 
         Every file tries a rule before any file tries the next one, so a weak likeness never takes a stem from
@@ -110,7 +113,7 @@ class StemBook:
         self.stems |= {file.name: "" for file in waiting}
         self._records |= self._owners
 
-    def _apply(self, rule: Callable[[Version], str], files: list[Version]) -> list[Version]:
+    def _apply(self, rule: Callable[[FileContent], str], files: list[FileContent]) -> list[FileContent]:
         """Give each file the stem that ``rule`` finds for it, and return the other files."""
         rest = []
         for file in files:
@@ -121,53 +124,53 @@ class StemBook:
                 rest.append(file)
         return rest
 
-    def logged_stem(self, file: Version) -> str:
+    def logged_stem(self, file: FileContent) -> str:
         """Return the stem under which this very version of a freely named file was published, or ""."""
         stem = self._logged.get(file.digest, "")
         return stem if stem and file.is_free and file.allows(stem) else ""
 
-    def _kept_stem(self, file: Version) -> str:
+    def _kept_stem(self, file: FileContent) -> str:
         stem = self.stems.get(file.name, "")
         if not stem or stem in self._owners or not file.is_free:
             return ""
         earlier = self._records[stem]
         return stem if earlier and earlier.name == file.name and file.is_dated_to(stem) else ""
 
-    def _vacant_stem(self, continues: Callable[[Version, str], bool], file: Version) -> str:
+    def _vacant_stem(self, continues: Callable[[FileContent, str], bool], file: FileContent) -> str:
         """Return the stem of a record that has no file now, and that ``file`` continues."""
         vacant = (stem for stem in self._records if stem not in self._owners and file.allows(stem))
         # Until a record is online, its stem follows its date.
         possible = (stem for stem in vacant if self._is_online(stem) or file.is_dated_to(stem))
         return next((stem for stem in possible if continues(file, stem)), "")
 
-    def _has_same_heading(self, file: Version, stem: str) -> bool:
+    def _has_same_heading(self, file: FileContent, stem: str) -> bool:
         earlier = self._records[stem]
         return earlier is not None and file.heading.day is not None and earlier.heading == file.heading
 
-    def _has_same_title(self, file: Version, stem: str) -> bool:
+    def _has_same_title(self, file: FileContent, stem: str) -> bool:
         earlier = self._records[stem]
         return earlier is not None and file.is_near(stem) and earlier.heading.title == file.heading.title
 
-    def _has_same_name(self, file: Version, stem: str) -> bool:
+    def _has_same_name(self, file: FileContent, stem: str) -> bool:
         return self.stems.get(file.name) == stem
 
-    def _has_same_date(self, file: Version, stem: str) -> bool:
+    def _has_same_date(self, file: FileContent, stem: str) -> bool:
         earlier = self._records[stem]
         day = file.heading.day
         return earlier is not None and day is not None and earlier.heading.day == day
 
-    def _is_lost_of_same_period(self, file: Version, stem: str) -> bool:
+    def _is_lost_of_same_period(self, file: FileContent, stem: str) -> bool:
         return self._is_lost_nearby(file, stem) and file.is_dated_to(stem)
 
-    def _is_lost_nearby(self, file: Version, stem: str) -> bool:
+    def _is_lost_nearby(self, file: FileContent, stem: str) -> bool:
         return self._records[stem] is None and self._is_online(stem) and file.is_near(stem)
 
-    def _named_stem(self, file: Version) -> str:
+    def _named_stem(self, file: FileContent) -> str:
         """Return the period in a file's name, unless that is taken and the file states a date."""
         stem = record_stem(file.name)
         return stem if stem not in self._owners or file.heading.period is None else ""
 
-    def _new_stem(self, file: Version) -> str:
+    def _new_stem(self, file: FileContent) -> str:
         period = file.heading.period
         item = file.item()
         if period is None or item is None:
@@ -189,5 +192,5 @@ class StemBook:
         return next(stem for stem in stems if stem not in self._owners and stem not in self._records)
 
 
-def _fixed_stem(file: Version) -> str:
+def _fixed_stem(file: FileContent) -> str:
     return "" if file.is_free else record_stem(file.name)

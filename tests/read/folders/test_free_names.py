@@ -17,7 +17,7 @@ from generator.core.config.folder_names import item_of_folder
 from generator.publish.releases.record_hashes import record_hashes
 from generator.read.folders.find_files import walk_county
 from generator.read.record_path import parse_record_path
-from generator.read.stems.stem_book import StemBook, Version
+from generator.read.stems.stem_book import FileContent, StemBook
 from generator.read.stems.village_files import list_files
 from tests.support.english_county import ELECTION, LEDGER, PAYEES, VILLAGE, EnglishCounty, county_with_records
 
@@ -39,10 +39,10 @@ def stems(county: EnglishCounty) -> dict[str, str]:
     return {file.name: file.stem for file in list_files(village, config).files}
 
 
-def version(path: str, text: str) -> Version:
+def version(path: str, text: str) -> FileContent:
     folder, _slash, name = path.rpartition("/")
     folder = item_of_folder(folder or "rules")
-    return Version(folder, name, text.encode(), lambda: shipped_catalogue((folder,)).latest()[0])
+    return FileContent(folder, name, text.encode(), lambda: shipped_catalogue((folder,)).latest()[0])
 
 
 def assigned(logged: dict[str, str], *states: dict[str, str]) -> dict[str, str]:
