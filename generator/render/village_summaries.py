@@ -33,6 +33,8 @@ class LateRecord(NamedTuple):
     posted: str
     days: str
     basis: str
+    # The period as in 2026Q3, for pages in other languages; "" in a summary of an earlier release.
+    period_key: str = ""
 
 
 class UnpublishedItem(NamedTuple):
@@ -65,6 +67,8 @@ class FlaggedCorrection(NamedTuple):
     amount: str = ""
     quarter: str = ""
     page: str = ""
+    # The quarter as in 2026Q4, which sorts by time.
+    quarter_key: str = ""
 
 
 class CorrectionNews(NamedTuple):

@@ -2,13 +2,24 @@
 
 from __future__ import annotations
 
+import sqlite3
+from contextlib import closing
 from pathlib import Path
 
 import pytest
 
 from tests.support.copies import copy_whole
 from tests.support.publish.listed_county import RAISED, amounts
-from tests.support.publish.shown_county import AUGUST, HEAD, LINE, LIST, REGISTER, VILLAGE, ShownCounty
+from tests.support.publish.shown_county import (
+    AUGUST,
+    HEAD,
+    LEDGER,
+    LINE,
+    LIST,
+    REGISTER,
+    VILLAGE,
+    ShownCounty,
+)
 
 pytestmark = pytest.mark.slow
 
@@ -162,3 +173,20 @@ def test_a_village_that_moves_keeps_the_versions_of_deleted_and_rewritten_record
     assert amounts(county) == [("改动", "1.00"), ("整份撤下", "70.00")]
     assert "找不到" not in county.served("corrections/index.html")
     assert "撤下了" not in output
+
+
+def test_the_export_lists_a_moved_files_corrections_under_its_present_name(county: ShownCounty):
+    county.edit(SEPTEMBER, "70.00", "75.00")
+    county.publish()
+    payment = "003,2026-09-03,记-001,买树苗,村委会,银行,维修养护,,75.00,,\n"
+    county.write(f"{VILLAGE}/finance/2026Q3.csv", LEDGER + payment)
+    delete_august(county)
+    (county.root / SEPTEMBER).unlink()
+    county.edit(REGISTER, "财务收支,2026-09,", "财务收支,2026Q3,")
+    county.publish()
+
+    county.run("export", "../export")
+
+    with closing(sqlite3.connect(county.root.parent / "export/county.sqlite")) as database:
+        for query in ("SELECT 期间 FROM corrections WHERE 列 = '支出'", "SELECT period FROM row_versions"):
+            assert set(database.execute(query)) == {("2026Q3",)}

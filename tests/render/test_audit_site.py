@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date
 
 import pytest
 
 from generator.check.calendar.obligations import ObligationStatus
+from generator.core.values.period import Period
 from generator.core.values.village import Township
 from generator.privacy.allowlist import AllowlistEntry
+from generator.render.parts.pagination import MAX_VILLAGES_ON_ONE_PAGE
 from generator.render.renderer import Renderer
 from generator.render.village_summaries import FlaggedCorrection
 from tests.support.pages.drawing import draw_audit, page_at
@@ -83,7 +86,7 @@ def test_a_second_board_tells_the_newest_period_of_each_item_of_each_village(sum
         "青石村": "2026年9月 按时公开",
         "竹园村": "2026年9月 逾期",
     }
-    assert '<span class="chip late">逾期</span>' in page.content
+    assert '<span>2026年9月 <span class="chip late">逾期</span></span>' in page.content
 
 
 def test_an_allowed_finding_is_listed_with_its_reason():
@@ -96,33 +99,50 @@ def test_an_allowed_finding_is_listed_with_its_reason():
     ]
 
 
-def corrected(title: str, money: str, page: str) -> dict[str, object]:
+def corrected(money: str, quarter: str = "2026Q4", page: str = "a/corrections/") -> dict[str, object]:
+    title = Period.parse(quarter).title
     return FlaggedCorrection(
-        title, "", "", (), "", (), "", money, f"{money}元", "2026年第四季度", page
+        "账", "", "", (), "", (), "", money, f"{money}元", title, page, quarter
     )._asdict()
 
 
-def test_the_page_of_corrections_lists_the_largest_first():
-    link = "https://cunwu.example/b/finance/2026-08/#n002"
+def audit_of(*corrections: list[dict[str, object]]):
+    """Return the audit site of a township with one village for each list of corrections."""
     counts = {state.value: 0 for state in ObligationStatus}
     summaries = [
-        packed(
-            slug="a",
-            name="甲村",
-            township="qingxi",
-            counts=counts,
-            flagged=[corrected("小", "72", "a/corrections/")],
-        ),
-        packed(
-            slug="b", name="乙村", township="qingxi", counts=counts, flagged=[corrected("大", "20000", link)]
-        ),
+        packed(slug=f"v{number}", name="甲村", township="qingxi", counts=counts, flagged=flagged)
+        for number, flagged in enumerate(corrections)
     ]
+    return draw_audit(TOWNSHIPS, summaries, AS_OF, Renderer(ROOT / "site_config" / "theme"), {})
 
-    site = draw_audit(TOWNSHIPS, summaries, AS_OF, Renderer(ROOT / "site_config" / "theme"), {})
+
+def test_corrections_are_grouped_by_quarter_with_subtotals_and_the_largest_first():
+    link = "https://cunwu.example/b/finance/2026-08/#n002"
+    site = audit_of([corrected("72"), corrected("90000", "2026Q3")], [corrected("20000", page=link)])
 
     page = Parsed(page_at(site, "corrections/").content)
-    assert [(row[1], row[3]) for row in page.rows()[:2]] == [
-        ("20000元", "2026年第四季度"),
-        ("72元", "2026年第四季度"),
+
+    assert [row[1] for row in page.rows()[:3]] == ["20000元", "72元", "90000元"]
+    assert page.texts("h2")[:2] == ["2026年第四季度", "2026年第三季度"]
+    assert [re.findall(r"[\d,.]+", caption) for caption in page.texts("caption")[:2]] == [
+        ["2", "20,072.00"],
+        ["1", "90,000.00"],
     ]
-    assert list(page.values("href")) == [link]
+    assert list(page.values("href")) == ["#q2026Q4", "#q2026Q3", link]
+
+
+def test_no_line_ends_within_a_corrections_amount():
+    page = page_at(audit_of([corrected("20000.00")]), "corrections/")
+
+    assert '<td class="short" data-label="金额">20000.00元</td>' in page.content
+
+
+def test_a_large_countys_subtotal_covers_all_pages_of_the_quarter():
+    site = audit_of(*[[corrected("10")] * 2] * (MAX_VILLAGES_ON_ONE_PAGE + 1))
+    count = 2 * (MAX_VILLAGES_ON_ONE_PAGE + 1)
+
+    pages = [Parsed(page.content) for page in site.pages if page.url.startswith("corrections/qingxi/")]
+
+    assert len(pages) > 1
+    for page in pages:
+        assert re.findall(r"[\d,.]+", page.texts("caption")[0]) == [str(count), f"{count * 10:,}.00"]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import unicodedata
 from collections.abc import Iterable
 from datetime import date
 from typing import NamedTuple
@@ -24,6 +25,8 @@ _IN_PLACE_NAMES = str.maketrans(
 )
 # Provinces whose own due dates ship, by the first two digits of a division code.
 _PROFILES = {"31": "shanghai", "33": "zhejiang", "37": "shandong", "50": "chongqing"}
+# Apostrophes and accents, which do not end a word.
+_UNSPOKEN = re.compile(r"['’\u0300-\u036f]")
 _CHINESE = re.compile(r"[\u4e00-\u9fff]")
 
 
@@ -131,8 +134,11 @@ def township_folder(name: str) -> str:
 
 
 def spelled(name: str) -> str:
-    """Return a name in pinyin, as an address may hold it."""
-    letters = typed(name.translate(_IN_PLACE_NAMES)).partition(" ")[0]
+    """Return a name in pinyin, as an address may hold it. Hyphens keep the words of a Latin name apart."""
+    decomposed = unicodedata.normalize("NFKD", name.translate(_IN_PLACE_NAMES))
+    words = _UNSPOKEN.sub("", decomposed).split()
+    joiner = "" if _CHINESE.search(name) else "-"
+    letters = joiner.join(typed(word).partition(" ")[0] for word in words)
     return re.sub(r"[^a-z0-9]+", "-", letters).strip("-")[:40]
 
 

@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from generator.admin.county.init_answers import (
@@ -31,11 +32,15 @@ from generator.admin.county.village_list import (
     plain_text,
 )
 from generator.core.config.settings import Settings
+from generator.core.config.translations import load_language
 from generator.core.language import _, join_list, ngettext
+from generator.core.language.languages import ENGLISH
 from generator.core.values.village import Township, Village
 from generator.read.folders.find_files import RESERVED_SLUGS, County
 from generator.read.folders.own_addresses import own_folders
 from generator.read.formats.cells.plain_text import plain
+from generator.read.formats.pinyin import is_spelt_as
+from generator.read.grids.village_names import without_kind
 
 # Where the digits of the township, the county and the city end in a division code.
 _LEVELS = (9, 6, 4)
@@ -176,6 +181,8 @@ def plan_village(name: str, code: str, township: str, county: County, settings: 
         (village,) = plan_additions([row], county, settings).villages
     except ListError as error:
         raise AnswerError(error.problems[0]) from None
+    if problem := _namesake_problem(village.name, above.name, _under_other_names(county, township, settings)):
+        raise AnswerError(problem)
     if not _fits_township(code, above, county):
         text = _(
             "The code {code} does not belong to {township}, whose codes begin with {prefix}. "
@@ -183,6 +190,17 @@ def plan_village(name: str, code: str, township: str, county: County, settings: 
         )
         raise AnswerError(text.format(code=code, township=above.name, prefix=_prefix(above.code)))
     return village
+
+
+def _under_other_names(county: County, township: str, settings: Settings) -> Iterator[Village]:
+    """Yield a township's villages under their former names, and under the county's English ones.
+
+    A technician may reuse such a name. A form refuses it, because the administrator cannot undo a mistake.
+    """
+    terms = load_language(settings.root, ENGLISH).terms if settings.root else {}
+    for village in _current_villages(county.villages, township):
+        for name in (*village.former_names, terms.get(village.name, village.name)):
+            yield replace(village, name=name)
 
 
 def _fits_township(code: str, township: Township, county: County) -> bool:
@@ -204,13 +222,24 @@ def name_problem(name: str, township: str, county: County, own_slug: str = "") -
 def _namesake_problem(name: str, township: str, neighbours: Iterable[Village | VillageAnswer]) -> str:
     """Return why ``name`` is taken among the current ``neighbours`` in a township, or "" if it is free."""
     for neighbour in neighbours:
-        if plain(neighbour.name) == plain(name):
+        if _is_same_name(neighbour.name, name):
             text = _(
                 "{name} already exists in {township}, with the code {code}. "
                 "If they are two villages, give them different names"
             )
             return text.format(township=township, name=neighbour.name, code=neighbour.code)
     return ""
+
+
+def _is_same_name(first: str, second: str) -> bool:
+    """Return whether two names may mean one place, as 青石村, 青石 and Qingshi do, but not 青石社区."""
+    names = (plain(first), plain(second))
+    for name, other in (names, names[::-1]):
+        if name.isascii() != other.isascii() and is_spelt_as(without_kind(name), without_kind(other)):
+            return True
+        if is_spelt_as(name, other) or is_spelt_as(without_kind(name), other):
+            return True
+    return False
 
 
 def _current_villages(villages: Iterable[Village], township: str) -> list[Village]:

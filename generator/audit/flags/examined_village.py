@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from generator.audit.flags.find_flags import VillageFlags, village_flags
 from generator.audit.flags.flag_log import FlagLog, read_flag_log
+from generator.audit.flags.former_thresholds import with_causes
 from generator.audit.flags.spot_check import SpotCheck
 from generator.check.books.village_books import Books
 from generator.core.values.flag import NotCompared
@@ -43,4 +44,5 @@ def examine(books: Books) -> ExaminedVillage:
     """Return all that the worklist needs of one village."""
     ends = (month.end for month in books.months if month.start <= books.as_of)
     log = read_flag_log(books.village, books.config, books.as_of)
-    return ExaminedVillage(village_flags(books), log, max(ends, default=None), tuple(books.gaps))
+    found = with_causes(village_flags(books), books, log)
+    return ExaminedVillage(found, log, max(ends, default=None), tuple(books.gaps))

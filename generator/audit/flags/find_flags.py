@@ -80,6 +80,8 @@ class VillageFlags:
     failures: tuple[str, ...] = ()  # the tracebacks of red flags that crashed
     # By a flag's id, a sentence on what the records still show if that flag is no longer raised.
     standing: Mapping[str, str] = field(default_factory=dict)
+    # By a flag's id, the sentences on the change of a threshold that removed it; see ``former_thresholds``.
+    causes: Mapping[str, str] = field(default_factory=dict)
     # The payments that no flag asks about and no table accounts for.
     spot_check: SpotCheck = field(default_factory=SpotCheck)
     unfit: tuple[str, ...] = ()  # sentences on the files of parties with lines that match no row

@@ -41,6 +41,8 @@ from generator.read.registers.receipt_store import ReceiptFolder
 COLUMNS = ("编号", "步骤", "日期", "经办", "内容", "校验值", "疑点", "规则", "别的村")
 # The hashes of a step's files are appended to its text, because adding a column would break git's merges.
 _FILE = lazy_regex(" sha256:([0-9a-f]{64})")
+# A line break in a step's text is stored as this mark, because git merges the file line by line.
+_BREAK = " ¶ "
 _REQUIRED = COLUMNS[:3]
 # In place of a digest: the flag was not raised when it was answered or closed.
 _GONE = "gone"
@@ -168,6 +170,7 @@ class GoneFlag(NamedTuple):
     standing: str = ""  # a sentence on what the records still show of the matter
     unfit: str = ""  # a sentence on the files of parties that no longer match the ledger
     successors: tuple[str, ...] = ()  # the ids of the village's unasked flags of the same rule
+    cause: str = ""  # sentences on the change of a threshold that removed it
 
     @property
     def state(self) -> FlagState:
@@ -221,6 +224,10 @@ class GoneFlag(NamedTuple):
     @property
     def sentence(self) -> str:
         """Return what became of it, as far as that is known."""
+        if self.cause and not self.is_closed:
+            return _("Flag {id} is no longer raised but has not been closed. {cause}").format(
+                id=self.id, cause=self.cause
+            )
         unfit = self.unfit and _("Also, though perhaps unrelated: {said}").format(said=self.unfit)
         sentence = _(
             "The same rule has other flags that have not been asked about (such as {ids}). "
@@ -257,7 +264,8 @@ class GoneFlag(NamedTuple):
         return _(
             "Flag {id} is no longer raised but has not been closed. Its rows "
             "or their payees may have been changed or deleted, or there may be a later refund, entry, "
-            "meeting or table{mistyped}. Its answers and history are kept; review them before closing it"
+            "meeting, table or threshold{mistyped}. "
+            "Its answers and history are kept; review them before closing it"
         ).format(id=self.id, mistyped=self._other_cause)
 
     @property
@@ -391,6 +399,7 @@ class FlagLog:
         *,
         is_unsure: bool = False,
         standing: Mapping[str, str] | None = None,
+        causes: Mapping[str, str] | None = None,
         unfit: Sequence[str] = (),
     ) -> list[GoneFlag]:
         """Return the flags that have steps but are not in ``flags``, which must include county-wide ones."""
@@ -406,7 +415,10 @@ class FlagLog:
             if name not in raised
         ]
         return [
-            gone_flag._replace(successors=tuple(unasked.get(gone_flag.rule, ())[:_MOST_SUCCESSORS]))
+            gone_flag._replace(
+                successors=tuple(unasked.get(gone_flag.rule, ())[:_MOST_SUCCESSORS]),
+                cause=(causes or {}).get(gone_flag.id, ""),
+            )
             for gone_flag in gone
         ]
 
@@ -508,9 +520,10 @@ def _by_day(steps: Sequence[Step], today: date) -> tuple[Step, ...]:
 def with_step(content: bytes, step: Step, county_language: str = "") -> bytes:
     """Return a file's bytes (b"" for a new one) with a line added, all else kept; raises FlagLogError."""
     step = replace(step, text=without_unseen(step.text).strip(), by=without_unseen(step.by).strip())
+    lines = step.text.splitlines()
     if not step.text and step.kind in _REPLIES:
         raise FlagLogError(_("Give the text of the answer, or the reason for closing the flag"))
-    if any(hit.is_error for _index, hit in detect_row([("经办", step.by), ("内容", step.text)])):
+    if any(hit.is_error for _index, hit in detect_row([("经办", step.by), ("内容", " ".join(lines))])):
         raise FlagLogError(
             _("This appears to contain personal data, such as an ID, card or phone number; remove it")
         )
@@ -519,7 +532,7 @@ def with_step(content: bytes, step: Step, county_language: str = "") -> bytes:
     present = known_headings(rows[head], COLUMNS)
     missing = [name for name in COLUMNS if name not in present]
     rows[head] += names.columns(missing)
-    text = " sha256:".join((step.text, *step.files))
+    text = " sha256:".join((_BREAK.join(lines), *step.files))
     kind = names.choice(step.kind.value)
     others = names.choice(_OTHERS[step.names_others])
     texts = (step.id, kind, step.day.isoformat(), step.by, text, step.digest, step.matter, step.rule, others)
@@ -571,7 +584,7 @@ def _step(cells: Mapping[str, str], line: int, *, is_too_long: bool) -> Step | S
     except ValueError:
         return "日期", _("Write dates like 2026-01-31")
     files = tuple(_FILE.findall(f" {text}"))
-    text = _FILE.sub("", f" {text}").strip()
+    text = _FILE.sub("", f" {text}").strip().replace(_BREAK, "\n")
     name, by, text, matter = map(without_leaks, (normalise_label(name).lower(), by, text, matter))
     step = Step(
         id=name, kind=kind, day=day, by=by, text=text, digest=digest, matter=matter, line=line, files=files

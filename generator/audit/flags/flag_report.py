@@ -384,7 +384,7 @@ def _step_line(step: StepDict) -> str:
     if step["old"]:
         words = f"{words}{_(' (before the change)')}"
     if step["text"]:
-        words = f"{words}{_(': ')}{step['text']}"
+        words = f"{words}{_(': ')}{' '.join(step['text'].splitlines())}"
     return words
 
 

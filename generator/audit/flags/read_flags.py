@@ -23,6 +23,7 @@ from generator.audit.flags.find_flags import (
     village_flags,
 )
 from generator.audit.flags.flag_log import FlagStatus, GoneFlag, read_flag_log
+from generator.audit.flags.former_thresholds import with_causes
 from generator.check.check_village import CheckedVillage
 from generator.check.kept_versions import tables_as_shown
 from generator.compare.corrections.correction_kinds import CorrectionHistory
@@ -119,6 +120,7 @@ class CountyFlags:
             flags,
             is_unsure=bool(village_result.left_out),
             standing=village_result.standing,
+            causes=village_result.causes,
             unfit=village_result.unfit,
         )
         self.gone += ((slug, gone_flag) for gone_flag in gone)
@@ -198,6 +200,8 @@ class _VillageReader:
             timeline = history.part()[1] if history else NO_TIMELINE
             books = read_books(self._reader, village, self._config, self._as_of, timeline)
             raised = village_flags(books, only_facts=history is None, with_spot_check=self._is_single)
+            if history:
+                raised = with_causes(raised, books, read_flag_log(village, self._config, self._as_of))
             del books  # or the garbage collector would visit every cell
         return _parted(raised)
 

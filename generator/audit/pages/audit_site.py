@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from generator.audit.pages.audit_boards import BOARD, AuditScope, items_board, timeliness_board
 from generator.audit.pages.audit_townships import township_boards
-from generator.audit.pages.correction_flags import CORRECTIONS, corrections_board, largest_first
+from generator.audit.pages.correction_flags import CORRECTIONS, by_quarter, corrections_board
 from generator.core.language import _, pgettext, translate_message
 from generator.core.language.findings.privacy_findings import KINDS
 from generator.core.values.site import File, NavEntry, Page, Site
@@ -148,9 +148,12 @@ def _county_pages(
     timeliness_scope = AuditScope("", "", corrections_url=CORRECTIONS)
     yield "", partial(timeliness_board, villages, names, as_of, renderer, timeliness_scope)
     yield BOARD, partial(items_board, villages, titles, renderer, AuditScope(BOARD, BOARD))
-    listed = largest_first(villages)
+    listed = by_quarter(villages)
     corrections_scope = AuditScope(CORRECTIONS, CORRECTIONS)
-    yield CORRECTIONS, partial(corrections_board, listed, names, renderer, corrections_scope, site_changes)
+    yield (
+        CORRECTIONS,
+        partial(corrections_board, listed, names, renderer, corrections_scope, site_changes, whole=listed),
+    )
     yield HOUSEHOLDS, partial(households_board, villages, renderer)
 
 

@@ -18,10 +18,10 @@ from generator.audit.pages.audit_boards import (
 )
 from generator.audit.pages.correction_flags import (
     CORRECTIONS,
+    by_quarter,
     corrections_board,
     count_flags,
     flag_lines,
-    largest_first,
 )
 from generator.compare.corrections.site_change_phrases import auditor_rows
 from generator.core.language import _, pgettext
@@ -187,8 +187,9 @@ def _township_pages(
         yield scope.url, partial(timeliness_board, chunk, township_name, as_of, renderer, scope)
     for chunk, scope in boards(BOARD, villages, lambda village: _CELL_BYTES * (items + 1)):
         yield scope.url, partial(items_board, chunk, titles, renderer, scope)
-    for listed, scope in boards(CORRECTIONS, largest_first(villages), lambda _row: _CORRECTION_BYTES):
-        yield scope.url, partial(corrections_board, listed, township_name, renderer, scope)
+    whole = by_quarter(villages)
+    for listed, scope in boards(CORRECTIONS, whole, lambda _row: _CORRECTION_BYTES):
+        yield scope.url, partial(corrections_board, listed, township_name, renderer, scope, whole=whole)
 
 
 def _related_links(folder: str, here: str) -> Iterator[tuple[str, str, bool]]:

@@ -9,26 +9,24 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from decimal import Decimal
+from itertools import groupby
 
 from generator.audit.flags.corrections.changed_records import CORRECTION_FLAGS
 from generator.audit.flags.corrections.correction_cases import correction_cases
 from generator.audit.pages.audit_boards import AuditScope
+from generator.audit.pages.public_address import public_address
 from generator.compare.changes.rows.redaction import redact_text
-from generator.compare.corrections.amount_phrases import amount_text
+from generator.compare.corrections.amount_phrases import amount_text, is_amount_unknown
 from generator.compare.corrections.correction_phrases import author_text
 from generator.compare.corrections.moved_money import moved_money
 from generator.compare.corrections.record_corrections import Correction
 from generator.compare.corrections.site_change_phrases import auditor_rows
-from generator.core.config.county_config import CountyConfig
-from generator.core.language import _, join_list, join_statements, pgettext, translate_message
-from generator.core.language.languages import SOURCE
-from generator.core.language.translate import current_language
+from generator.core.language import _, join_list, join_statements, ngettext, pgettext, translate_message
 from generator.core.values.period import Period
 from generator.core.values.site import Page
 from generator.core.values.site_change import ChangeOfSite
 from generator.render.data.village_data import VillageData
 from generator.render.feeds.correction_reasons import ACCOUNT
-from generator.render.localised_sites import editions_of
 from generator.render.parts.place_names import place_name
 from generator.render.renderer import Renderer
 from generator.render.village.correction_pages import correction_view
@@ -62,6 +60,8 @@ def correction_facts(village_data: VillageData, *, is_complete: bool = False) ->
                 filter(None, (*_accounts(correction), view.source, _unpublished(correction)))
             )
             money = moved_money(correction)
+            is_counted = not (correction.is_progress or is_amount_unknown(correction, money))
+            quarter = Period.holding(correction.since, "quarter")
             page = f"{view.url}{view.fragment}" if view.url else f"{village_data.url}{CORRECTIONS}"
             flagged.append(
                 FlaggedCorrection(
@@ -72,23 +72,14 @@ def correction_facts(village_data: VillageData, *, is_complete: bool = False) ->
                     commit=view.commit,
                     flags=flags,
                     source=source,
-                    money=str(money),
+                    money=str(money) if is_counted else "0",
                     amount=amount_text(correction, money),
-                    quarter=Period.holding(correction.since, "quarter").title,
-                    page=_public_address(page, village_data.config),
+                    quarter=quarter.title,
+                    quarter_key=quarter.text,
+                    page=public_address(page, village_data.config),
                 )
             )
     return flagged
-
-
-def _public_address(page: str, config: CountyConfig) -> str:
-    """Return the address of a public page, in the current language if the public site has that language."""
-    language = current_language()
-    code = language.code if language else SOURCE
-    prefixes = {edition.code: edition.prefix for edition in editions_of(config.languages)}
-    path = prefixes.get(code, "") + page
-    site_url = config.settings.site_url.rstrip("/")
-    return f"{site_url}/{path}" if site_url else path
 
 
 def _accounts(correction: Correction) -> Iterator[str]:
@@ -109,10 +100,19 @@ def _unpublished(correction: Correction) -> str:
     )
 
 
-def largest_first(villages: Sequence[VillageSummary]) -> list[ListedCorrection]:
-    """Return the villages' corrections by amount. Those of one amount keep the order of the villages."""
+def by_quarter(villages: Sequence[VillageSummary]) -> list[ListedCorrection]:
+    """Return the villages' corrections, the latest quarter first, and the largest amount first within it."""
     listed = [(village, entry) for village in villages for entry in village.details.translated().flagged]
-    return sorted(listed, key=lambda pair: -abs(Decimal(pair[1].money)))
+    return sorted(listed, key=lambda pair: (pair[1].quarter_key, abs(Decimal(pair[1].money))), reverse=True)
+
+
+def _subtotal(entries: Sequence[FlaggedCorrection]) -> str:
+    money = sum(abs(Decimal(entry.money)) for entry in entries)
+    return ngettext(
+        "{count} change in this quarter; known amount: ¥{amount}",
+        "{count} changes in this quarter; known amounts: ¥{amount}",
+        len(entries),
+    ).format(count=len(entries), amount=f"{money:,.2f}")
 
 
 def corrections_board(
@@ -121,10 +121,13 @@ def corrections_board(
     renderer: Renderer,
     place: AuditScope,
     site_changes: Sequence[ChangeOfSite] = (),
+    *,
+    whole: Sequence[ListedCorrection],
 ) -> Page:
     """Return the audit page of the ``listed`` corrections.
 
-    ``names`` are the townships' names by folder.
+    ``names`` are the townships' names by folder. A quarter may continue on another page, so its subtotal
+    comes from the ``whole`` list.
     """
     rules = flag_rules()
     rows = [
@@ -136,6 +139,10 @@ def corrections_board(
         }
         for village, entry in listed
     ]
+    subtotals = {
+        key: _subtotal([entry for _village, entry in pairs])
+        for key, pairs in groupby(whole, lambda pair: pair[1].quarter_key)
+    }
     counts = flag_lines(Counter(flag for _village, entry in listed for flag in entry.flags))
     content = renderer.content(
         "audit_corrections.html.j2",
@@ -143,6 +150,7 @@ def corrections_board(
         place=place,
         rules=counts,
         rows=rows,
+        subtotals=subtotals,
         site_changes=auditor_rows(site_changes),
     )
     title = pgettext("overview", "Corrections")

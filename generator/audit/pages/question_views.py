@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from contextlib import suppress
 from datetime import date
+from decimal import Decimal, InvalidOperation
 
 from generator.audit.flags.flag_log import (
     FlagState,
@@ -20,6 +21,7 @@ from generator.audit.flags.flag_log import (
 from generator.audit.flags.ordered_notes import said_of_gaps
 from generator.audit.flags.unseen_records import months_named
 from generator.audit.pages.page_text import page_text
+from generator.audit.pages.public_address import public_address
 from generator.audit.pages.worklist import Question, Worklist
 from generator.audit.pages.worklist_addresses import Addresses
 from generator.audit.pages.worklist_views import (
@@ -207,6 +209,9 @@ class QuestionViews:
         self, question: Question, row: FlaggedRow, anchor: str, *, is_for_village: bool
     ) -> FlaggedRowView:
         has_link = row.is_in_table and not is_for_village
+        public = self._worklist.public
+        # The link opens the record's page, because a row's key today need not be its anchor there.
+        page = f"{row.village}/{row.item}/{row.stem}/"
         return FlaggedRowView(
             anchor=anchor,
             title=self._row_title(question, row),
@@ -214,16 +219,20 @@ class QuestionViews:
             place="" if is_for_village else row.file,
             receipts=[self._receipt(question, sha256) for sha256 in row.receipts],
             url=self._to.row(row) if has_link else "",
+            public_url=public_address(page, public) if public and row.is_in_table else "",
         )
 
     def _cell(self, row: FlaggedRow, column: str, text: str) -> str:
-        """Return a date or a standard value in the reader's language, and free text as it was typed."""
+        """Return a date, number or standard value as pages write it, and free text as it was typed."""
         versions = self._worklist.catalogue.versions.get(row.item, ())
         fields = [field for item in versions for field in item.all_fields if field.name == column]
-        if any(field.type == "date" for field in fields):
-            # The cell of a deleted row may hold a date that was never valid.
-            with suppress(ValueError):
+        types = {field.type for field in fields}
+        # The cell of a deleted row may hold a date or a number that was never valid.
+        with suppress(ValueError, InvalidOperation):
+            if "date" in types:
                 return day(date.fromisoformat(text))
+            if types == {"number"}:
+                return f"{Decimal(text):,f}"
         return translate_term(text) if any(field.is_standard(text) for field in fields) else text
 
     def _receipt(self, question: Question, sha256: str) -> FlaggedReceiptView:
@@ -261,13 +270,14 @@ class QuestionViews:
     def gone_for_village(self, slug: str, gone: GoneFlag) -> GoneView:
         """Return a question whose flag is gone, with no more than the village needs to answer it."""
         rule = self._worklist.rules.get(gone.rule)
+        unknown_cause = _(
+            "This matter is no longer listed. The rows concerned may have been changed or deleted, "
+            "or may be unavailable, or there may have been a later refund, entry, meeting or threshold. The "
+            "matter is still open. If anything was changed, explain in your answer what was changed and why."
+        )
         return self._gone(slug, gone)._replace(
             heading=translate_message(rule.question) if rule else _("Asked earlier but no longer listed"),
-            sentence=_(
-                "This matter is no longer listed. The rows concerned may have been changed or deleted, "
-                "or may be unavailable, or there may have been a later refund, entry or meeting. The matter "
-                "is still open. If anything was changed, explain in your answer what was changed and why."
-            ),
+            sentence=page_text(gone.cause) or unknown_cause,
             steps=[self._step(slug, step) for step in gone.steps if step.kind is not StepKind.CLOSE],
             button=None,
         )

@@ -70,6 +70,7 @@ class Worklist:
     # Missing links for the clerk to fill in. They are not counted, and do not affect the order of villages.
     gaps: dict[str, Sequence[Question]] = field(default_factory=dict)
     private: Path | None = None  # the private content folder
+    public: CountyConfig | None = None  # the configuration, if it gives the public site an address
 
     def incomplete_rules(self, slug: str) -> set[str]:
         """Return the names of the red flags that could not compare everything in an examined village."""
@@ -108,6 +109,7 @@ def gather_worklist(
         examined={slug: examined[slug] for slug in villages if slug in examined},
         catalogue=config.catalogue,
         private=config.settings.private_content,
+        public=config if config.settings.site_url else None,
     )
     flags, notes = by_village(together)
     for slug, examined_village in worklist.examined.items():
@@ -125,6 +127,7 @@ def gather_worklist(
             raised,
             is_unsure=bool(village_result.left_out),
             standing=village_result.standing,
+            causes=village_result.causes,
             unfit=village_result.unfit,
         ):
             worklist.gone[slug] = gone

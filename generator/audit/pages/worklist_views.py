@@ -128,6 +128,7 @@ class FlaggedRowView(NamedTuple):
     place: str
     receipts: Sequence[FlaggedReceiptView]
     url: str = ""
+    public_url: str = ""
 
 
 class DetailView(NamedTuple):

@@ -58,7 +58,7 @@ _ON_POSTERS = N_(
 )
 _OWED = N_(
     "A newly ticked item is due from the first period of disclosure, "
-    "and marked overdue past a legal deadline. No tick means all items."
+    "and marked overdue past a legal deadline."
 )
 _NAMED = N_(
     "Lists of these subsidies show names while on display. Add none that reveals illness or hardship."
@@ -92,7 +92,6 @@ PAGES = {
             _OWED,
             columns=(SettingBox("item"),),
             is_list=True,
-            unset=NP_("setting", "All items"),
         ),
     ),
     "subsidies": (Setting("subsidies", N_("Subsidies added by the county"), _NAMED, is_list=True),),

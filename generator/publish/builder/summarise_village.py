@@ -151,6 +151,7 @@ def _late_record(obligation: Obligation) -> LateRecord:
         posted=posted.isoformat() if posted else "",
         days=str(obligation.days_late) if posted else "",
         basis=obligation.basis,
+        period_key=obligation.period.text,
     )
 
 

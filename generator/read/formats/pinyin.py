@@ -50,6 +50,14 @@ def is_spelt_in(name: str, latin: str) -> bool:
     return re.search(pattern, "".join(filter(str.isalpha, latin.lower()))) is not None
 
 
+def is_spelt_as(name: str, text: str) -> bool:
+    """Return whether the letters and digits of ``text`` are those of ``name``, or some reading of them."""
+    forms = ((character.lower(), *_readings(character)) for character in name if character.isalnum())
+    pattern = "".join(f"(?:{'|'.join(map(re.escape, readings))})" for readings in forms)
+    letters = "".join(filter(str.isalnum, text.lower()))
+    return any(re.fullmatch(pattern, form) for form in (letters, letters.replace("ü", "v")))
+
+
 def is_pinyin(word: str) -> bool:
     """Return whether ``word`` consists of pinyin syllables, as "Qingshi" does and "Willow" does not."""
     syllables = set(re.findall("[a-z]+", SYLLABLES))

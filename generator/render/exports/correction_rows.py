@@ -6,7 +6,7 @@ document, and is "" for a table's own rows.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import count
 from pathlib import PurePosixPath
@@ -66,7 +66,13 @@ def correction_rows(village_data: VillageData, tables: ItemTables) -> Iterator[t
         subject = correction.subject
         if (subject.name, "") not in tables:
             continue
-        record = (village.slug, village.code, village.name, subject.name, *period_and_slug(subject.stem))
+        record = (
+            village.slug,
+            village.code,
+            village.name,
+            subject.name,
+            *_present_name(correction, published),
+        )
         details = _details(correction, offices)
         public = _with_withdrawn_rows(public_correction(village_data, correction))
         changes = list(_changes(public, offices))
@@ -85,9 +91,14 @@ def correction_rows(village_data: VillageData, tables: ItemTables) -> Iterator[t
                 (_with_withdrawn_rows(correction), listed)
             )
     numbers = count(1)
-    for path, history in histories.items():
-        for row in _version_rows(history[::-1], published.get(path), tables):
+    for history in histories.values():
+        for row in _version_rows(history[::-1], published, tables):
             yield ROW_VERSIONS, (village.slug, next(numbers), *row)
+
+
+def _present_name(correction: Correction, published: Mapping[str, Resource]) -> tuple[str, str]:
+    """Return the period and the slug of the record that has the corrected rows today."""
+    return period_and_slug(published.get(correction.path, correction.subject).stem)
 
 
 def _with_withdrawn_rows(correction: Correction) -> Correction:
@@ -141,18 +152,20 @@ def _line(table: TableChange, row: RowAt) -> int:
 
 
 def _version_rows(
-    history: Sequence[tuple[Correction, _Listed]], resource: Resource | None, tables: ItemTables
+    history: Sequence[tuple[Correction, _Listed]], published: Mapping[str, Resource], tables: ItemTables
 ) -> Iterator[Row]:
     """Yield the versions of the corrected rows of one record, whose ``history`` begins with the oldest."""
     corrections = [correction for correction, _listed in history]
     subject = corrections[-1].subject
     lives = follow_rows(corrections)
+    resource = published.get(corrections[-1].edited_path)
     places = _current_places(lives, resource) if resource else {}
     origin = _origin(corrections[0])
     for number, life in enumerate(lives, 1):
         if table := tables.get((subject.name, life.part)):
             line, position = places.get(life, (None, None))
-            row = (f"{origin}.{number}", table.name, *period_and_slug(subject.stem), line)
+            name = _present_name(life.versions[-1].made, published)
+            row = (f"{origin}.{number}", table.name, *name, line)
             yield from ((*row, *cells, position) for cells in _versions(life, history, table))
 
 

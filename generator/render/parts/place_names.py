@@ -7,7 +7,7 @@ from functools import lru_cache
 from itertools import product
 from typing import TYPE_CHECKING
 
-from generator.core.language import translate_term
+from generator.core.language import _, translate_term, with_qualifier
 from generator.core.values.village import Township, Village
 from generator.read.formats.pinyin import spelling, typed
 from generator.read.grids.village_names import without_kind
@@ -27,6 +27,12 @@ _LONGEST_WORD = 4
 def place_name(place: Village | VillageSummary | Township) -> str:
     """Return the name of a village, township or office in the language of the page."""
     return latin_name(place.name, place.folder if isinstance(place, Township) else place.slug)
+
+
+def with_scope(title: str, village: Village) -> str:
+    """Return a title that says, on an office's site, that it does not cover the villages' records."""
+    scopes = {"township": _("township office only"), "county": _("county office only")}
+    return with_qualifier(title, scopes[village.kind]) if village.kind in scopes else title
 
 
 def latin_name(name: str, address: str = "") -> str:

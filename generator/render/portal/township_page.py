@@ -245,8 +245,10 @@ def _late_line(village: VillageSummary) -> ListLink:
     records = sorted(
         village.details.late, key=lambda late_record: (not late_record.posted, late_record.due), reverse=True
     )
-    note = join_statements(map(_late_text, records[:_MOST_NAMED]))
-    note = _("{names} and others").format(names=note) if len(records) > _MOST_NAMED else note
+    statements = list(map(_late_text, records[:_MOST_NAMED]))
+    if records[_MOST_NAMED:]:
+        statements.append(_("other records missed their deadlines too"))
+    note = join_statements(statements)
     return ListLink(
         place_name(village), note, None, f"{village.slug}/{'' if records[0].posted else 'calendar/'}"
     )
@@ -262,9 +264,9 @@ def _late_text(record: LateRecord) -> str:
         if record.posted
         else _("{item} was due by {due} and is not yet published")
     )
-    return wording.format(
-        item=translate_term(record.item), due=day(date.fromisoformat(record.due)), days=record.days
-    )
+    period = Period.parse(record.period_key).title if record.period_key else record.period
+    item = with_qualifier(translate_term(record.item), period)
+    return wording.format(item=item, due=day(date.fromisoformat(record.due)), days=record.days)
 
 
 def unpublished_items(village: VillageSummary) -> list[str]:

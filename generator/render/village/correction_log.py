@@ -27,7 +27,7 @@ from generator.render.feeds.atom_feeds import feed_url
 from generator.render.feeds.correction_reasons import offices_of
 from generator.render.guides.question_panel import question_line
 from generator.render.parts.number_text import in_unit
-from generator.render.parts.place_names import place_name
+from generator.render.parts.place_names import place_name, with_scope
 from generator.render.renderer import Renderer
 from generator.render.village.compared_values import balance_value, meaning_values
 from generator.render.village.correction_pages import (
@@ -97,9 +97,11 @@ def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[
             counts[card.topic] += 1
         repeats = tuple(views[id(statement)] for statement in statements)
         cards.append(card._replace(anchor=anchor, statements=repeats, number=len(mistakes) - len(cards)))
+    title = with_scope(_("Corrections log"), village_data.village)
     content = renderer.content(
         "corrections.html.j2",
         url,
+        title=title,
         mistakes=count_mistakes(corrections),
         topics=[
             TopicCount(counts[topic], counted_label(topic), _anchor(topic))
@@ -114,7 +116,6 @@ def corrections_page(village_data: VillageData, renderer: Renderer) -> Iterator[
         feed=feed_url(url),
         questions=question_line(village_data),
     )
-    title = _("Corrections log")
     description = _("What {village} changed after publication").format(
         village=place_name(village_data.village)
     )

@@ -21,7 +21,7 @@ from generator.render.parts.number_text import (
     day,
     size_text,
 )
-from generator.render.parts.place_names import latin_name, place_name
+from generator.render.parts.place_names import latin_name, place_name, with_scope
 from generator.render.renderer import Renderer
 from generator.render.village.calendar_page import calendar_url
 from generator.render.village.category_rows import menu_entries
@@ -127,6 +127,7 @@ def home_page(
         comparison_url=comparison_url(village),
         digest=package.sha256,
         package_url=package.path,
+        zip_title=with_scope(_("Download all data"), village),
         zip_url=zipped.path if zipped else "",
         zip_name=f"{village.slug}-{PurePosixPath(zipped.path).name}" if zipped else "",
         zip_size=size_text(len(zipped.content)) if zipped else "",
@@ -193,5 +194,7 @@ def _other_categories(village_data: VillageData, subjects: list[Subject]) -> lis
 
 def _other_pages(village_data: VillageData) -> Iterator[MenuEntry]:
     for entry in corrections_entry(village_data):
-        yield MenuEntry(entry.title, "", entry.url, "fix")
-    yield MenuEntry(_("Disclosure calendar"), "", calendar_url(village_data), "day")
+        yield MenuEntry(with_scope(entry.title, village_data.village), "", entry.url, "fix")
+    yield MenuEntry(
+        with_scope(_("Disclosure calendar"), village_data.village), "", calendar_url(village_data), "day"
+    )

@@ -11,6 +11,7 @@ from generator.admin.county.init_answers import (
     CountyAnswers,
     TownshipAnswer,
     county_code,
+    spelled,
     township_answer,
     township_folder,
 )
@@ -35,6 +36,11 @@ def test_a_malformed_county_code_is_refused(code: str):
 )
 def test_a_townships_folder_is_spelled_from_its_name(name: str, folder: str):
     assert township_folder(name) == folder
+
+
+def test_a_latin_address_keeps_its_words_apart():
+    assert spelled("St. Mary's Upper-Ford") == "st-marys-upper-ford"
+    assert spelled("Rivière Nord") == "riviere-nord"
 
 
 def test_a_township_is_read_with_or_without_its_folder():

@@ -166,3 +166,12 @@ def test_a_closing_without_a_digest_does_not_outlast_a_debt_whose_day_was_moved(
     log = parse_flag_log(f"编号,步骤,日期,内容,校验值\n{lines}".encode())
 
     assert [status.state for status in log.gone((), standing={FLAG.id: "仍欠着。"})] == [state]
+
+
+def test_a_step_keeps_its_line_breaks_on_one_line_of_the_file():
+    step = Step("abcdefghjk", StepKind.ASK, date(2026, 10, 20), "审计", "一、谁批的？\n二、有合同吗？")
+
+    content = with_step(b"", step)
+
+    assert len(content.splitlines()) == 2
+    assert parse_flag_log(content).steps[step.id][0].text == step.text

@@ -192,6 +192,9 @@ def test_a_closed_account_can_neither_sign_in_nor_use_its_invitation(desk):
     administrator, clerk = desk.person("administrator"), desk.person("clerk")
     link = link_on(administrator.post(page_of(desk, clerk), {"act": "reset"}))
 
+    assert 'value="close"' not in administrator.get(page_of(desk, clerk)).html
+    assert 'value="close"' in administrator.get(f"{page_of(desk, clerk)}?act=close").html
+
     administrator.post(page_of(desk, clerk), {"act": "close"})
 
     assert (clerk.accept(link).status, clerk.sign_in(clerk.name).status) == (410, 401)

@@ -26,7 +26,9 @@ def with_settings(county: Path, name: str, lines: str) -> str:
 @in_county(lean_git_county)
 def test_a_wrong_form_is_one_refusal_that_keeps_what_was_typed_and_changes_nothing(desk, county):
     administrator = desk.person("administrator")
-    administrator.post("/villages", YANGLIU)
+    shown = administrator.post("/villages", YANGLIU)
+    assert ("/yangliu/" in shown.text, (county / "content/qingxi/yangliu").exists()) == (True, False)
+    administrator.post("/villages", YANGLIU | {"slug": shown.field("slug")})
     before = git(county, "rev-parse", "main")
 
     for wrong, expected in (
@@ -55,11 +57,12 @@ def test_the_english_form_names_its_action_and_puts_no_article_before_a_name(des
     administrator = desk.person("administrator")
     administrator.get("/language/en")
     upper_mill = YANGLIU | {"name": "Upper Mill Village"}
-    administrator.post("/villages", upper_mill)
+    shown = administrator.post("/villages", upper_mill)
+    administrator.post("/villages", upper_mill | {"slug": "upper-mill-village"})
 
     page = administrator.post("/villages", upper_mill | {"code": "999901210000"})
 
-    assert '<button class="main">Add a village</button>' in page.html
+    assert '<button class="main" autofocus>Add a village</button>' in shown.html
     assert "Nothing was added: Upper Mill Village already exists in" in page.text
 
 

@@ -183,6 +183,13 @@ def test_rows_are_found_by_words_and_by_whole_amounts(desk: Desk, county: Path):
     }
 
     assert {words: found_rows(auditor, words, "period=2026-10") for words in expected} == expected
+    searched = auditor.post("/records", {"reference": "道路硬化"}).html
+    assert re.search(
+        r'"record-filter"[^>]*method="post">(?s:(?!</form>).)*"reference" value="道路硬化"', searched
+    )
+    for period, count in (("2026-10", 2), ("2026-09", 0)):
+        filtered = auditor.post("/records", {"reference": "道路硬化", "period": period})
+        assert filtered.html.count("/finance/2026-10/") == count
 
 
 def test_a_list_is_searched_by_its_amounts_and_never_by_name(desk: Desk, county: Path):

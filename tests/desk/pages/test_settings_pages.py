@@ -8,10 +8,13 @@ from pathlib import Path
 
 import pytest
 
+from generator.audit.flags.flag_log import Step, StepKind, with_step
 from generator.core.config.county_config import load_config
 from generator.core.values.schemes import slug_of
-from tests.support.desk.accounts import Person
+from tests.support.desk.accounts import Desk, Person
 from tests.support.desk.clerks import Page, git
+from tests.support.flags.paid_twice import LOG, pay_twice, planted_flag
+from tests.support.sample import AS_OF
 
 pytestmark = pytest.mark.slow
 
@@ -127,7 +130,7 @@ def test_a_mobile_number_that_a_table_quotes_stays_an_offices(administrator, cou
     assert "青石村已有的表里写着原来的号码" in refusal(refused)
 
 
-def test_the_auditor_sees_which_account_changed_what_and_git_does_not(desk, county):
+def test_the_auditor_sees_which_account_changed_what_after_a_restart_and_git_does_not(desk, county):
     administrator = desk.person("administrator", name="农经站二号")
     save(administrator, "county", {"county.name": "青禾县"})
     save(
@@ -136,7 +139,7 @@ def test_the_auditor_sees_which_account_changed_what_and_git_does_not(desk, coun
         {"contactstitle": "值班室", "contactsphone": "13812345678", "contactshours": ""},
     )
 
-    history = desk.person("auditor").get("/settings/history").text
+    history = Desk(county, desk.context.home).person("auditor").get("/settings/history").text
 
     assert "县的名称 2026-10-20 09:30 · 农经站二号 原来 示范县 改成 青禾县" in " ".join(history.split())
     assert ("值班室" in history, "13812345678" in history) == (True, False)
@@ -152,3 +155,27 @@ def test_every_added_subsidy_needs_a_confirmation(administrator, county, name):
     assert name not in load_config(county).settings.words.subsidies
     assert send(administrator, preview, {"act": "save", "confirmed": name}).status == 302
     assert name in load_config(county).settings.words.subsidies
+
+
+def test_the_boxes_show_what_is_due_and_the_preview_what_stops_being_overdue(administrator, county):
+    for path in county.glob("content/qingxi/qingshi/finance/2026-09*"):
+        path.unlink()
+    ticked = re.findall(r'name="items" value="(\w+)" checked', administrator.get("/settings/items").html)
+    assert set(ticked) == set(load_config(county).catalogue.versions)
+
+    preview = send(administrator, "items", {"items": [name for name in ticked if name != "finance"]})
+
+    assert "不再标为逾期：1 份 青石村财务收支（2026年9月）" in " ".join(preview.text.split())
+    assert send(administrator, "items", {"items": []}).status == 422
+
+
+def test_the_preview_counts_the_open_questions_that_lose_their_flag(administrator, county):
+    flag = planted_flag(pay_twice(county))
+    assert flag.name == "split-spending"
+    (county / LOG).write_bytes(with_step(b"", Step.on(flag, StepKind.ASK, AS_OF, "审计")))
+
+    previews = [
+        send(administrator, "thresholds", {"thresholds.large_expense": limit}) for limit in ("5000", "50000")
+    ]
+
+    assert ["疑点不再列出：1 个" in preview.text for preview in previews] == [False, True]

@@ -88,7 +88,7 @@ def test_a_new_village_and_its_first_ledger_outlive_a_refused_approval_before_th
     script = f'read old new ref; ! git merge-base --is-ancestor {refused.commit} "$new" 2>/dev/null'
     county.hook("pre-receive", script)
     village = {"township": "qingxi", "name": "杨柳村", "code": "999901209000", "month": "2026-10"}
-    desk.person("administrator").post("/villages", village)
+    desk.person("administrator").post("/villages", village | {"slug": "yangliu"})
     clerk, supervisor = (desk.person(role, "qingxi/yangliu") for role in ("clerk", "supervisor"))
     first = ledger(title=TITLE.replace("青石村", "杨柳村"))
     address = hand_in(clerk, clerk.put_in("账.csv", first)).onward

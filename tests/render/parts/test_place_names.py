@@ -6,7 +6,8 @@ import pytest
 
 from generator.core.config.translations import load_language, with_usual_title
 from generator.core.language import use_language
-from generator.render.parts.place_names import county_title, latin_name
+from generator.core.values.village import Village
+from generator.render.parts.place_names import county_title, latin_name, with_scope
 
 
 @pytest.mark.parametrize(
@@ -34,3 +35,11 @@ def test_the_usual_english_title_has_the_county_s_latin_name():
     with use_language(with_usual_title(load_language(Path(__file__).parent, "en"), "云岭县")):
         assert county_title("云岭县村（居）务公开", "云岭县").startswith("Yunling ")
         assert county_title("云岭县阳光村务", "云岭县") == "云岭县阳光村务"
+
+
+def test_only_an_offices_titles_say_whose_records_they_cover():
+    places = [Village("a", "甲", "", kind, "t", "t/a") for kind in ("village", "township", "county")]
+
+    titles = [with_scope("更正记录", place) for place in places]
+
+    assert titles == ["更正记录", "更正记录（乡本级）", "更正记录（县本级）"]

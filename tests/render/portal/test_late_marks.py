@@ -2,8 +2,14 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 
+from generator.core.values.village import Township
+from generator.render.portal.township_page import township_pages
+from generator.render.renderer import Renderer
+from generator.render.templating.built_in_templates import TEMPLATES
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.portal import drawn
 from tests.support.pages.summaries import packed
@@ -65,3 +71,14 @@ def test_a_large_county_marks_the_villages_of_a_township_without_a_page(config):
 
     [line] = [text for text in marked_links(drawn(config, villages, {}.get)) if text.startswith("a村")]
     assert line.endswith("迟公开")
+
+
+def test_a_townships_late_records_name_their_periods():
+    late = [STATEMENT | {"period_key": f"2025Q{n}", "due": f"2026-0{n}-15"} for n in range(1, 5)]
+    renderer = Renderer(TEMPLATES)
+
+    (_url, make), *_answers = township_pages(Township("t", "甲镇", ""), [village("a", *late)], renderer, {})
+
+    text = Parsed(make().content).text
+    assert re.findall("2025年第(.)季度", text) == ["四", "三", "二"]
+    assert "还没有公开等" not in text

@@ -153,3 +153,19 @@ def test_the_list_of_rules_counts_closed_flags_whose_rows_were_put_right():
     assert listed.texts("td")[1:4] == ["1", "1", "1"]
     assert "另有 1 件问过、现在没有列出，其中已办结 1 件；没有记下是哪条规则" in listed.text
     assert "其中已办结 1 件" in Parsed(pages.rule(flag.name).content).text
+
+
+def test_a_flagged_row_has_separators_and_links_to_its_public_page():
+    config = sample_config()
+    config = replace(config, settings=replace(config.settings, site_url="https://cunwu.example"))
+    village = Village("v", "甲村", "", "village", "t", "t/v")
+    cells = (("凭证号", "1001"), ("支出", "9800.00"))
+    row = FlaggedRow("v", "finance", "2026-10", "账.csv", 3, "2", "十月的账", "a", cells, is_in_table=True)
+    flag = Flag("split-spending", "v", "", DAY, Decimal(1), "两笔", (row,))
+    examined = {"v": ExaminedVillage(VillageFlags((flag,)), FlagLog(), DAY)}
+    worklist = gather_worklist(config, County((), (village,), ()), examined, DAY, "")
+
+    page = Parsed(pages_of(worklist).village(village).content)
+
+    assert {"1001", "9,800.00"} <= set(page.texts("dd"))
+    assert "https://cunwu.example/v/finance/2026-10/" in page.values("href")

@@ -329,7 +329,8 @@ class DeskWalk:
         months = re.findall(r'<option value="(\d{4}-\d\d)"', administrator.get("/villages").html)
         village = {"name": "Oakfield", "township": "qingxi", "month": months[0]}
         _sent(administrator, "/villages", {**village, "code": "12"}, 422)
-        _sent(administrator, "/villages", {**village, "code": "999901202000"})
+        _sent(administrator, "/villages", {**village, "code": "999901202000"}, 200)
+        _sent(administrator, "/villages", {**village, "code": "999901202000", "slug": "oakfield"})
         invited = administrator.post(
             "/accounts", {"login": "newcomer", "role": "clerk", "place": "qingxi/qingshi"}
         )

@@ -32,8 +32,8 @@ _ONE = f"/accounts/<int(max={10**9}):number>"
 
 
 @administration.get("/villages")
-def village_form(problem: str = "") -> str:
-    """Return the form that adds a village."""
+def village_form(problem: str = "", planned: VillageAnswer | None = None) -> str:
+    """Return the form that adds a village. Once the village is ``planned``, the form shows its address."""
     snapshot = current_context().whole_county()
     return render_template(
         "village.html.j2",
@@ -42,6 +42,8 @@ def village_form(problem: str = "") -> str:
         # The server then takes a new village only from somebody who may change its settings.
         is_barred=snapshot.config.settings.signing.requires_sign_off,
         problem=problem,
+        planned=planned,
+        address=f"{snapshot.config.settings.site_url.rstrip('/')}/{planned.slug}/" if planned else "",
         posted=request.form,
     )
 
@@ -55,37 +57,48 @@ def _first_months(snapshot: CountySnapshot) -> list[Period]:
     return months[::-1]
 
 
+def _planned_village(snapshot: CountySnapshot) -> tuple[VillageAnswer, Period]:
+    """Return the village that the form describes, and its first month; raises AnswerError."""
+    name, code, township = (text_field(request.form, field) for field in ("name", "code", "township"))
+    settings = snapshot.config.settings
+    if settings.signing.requires_sign_off:
+        raise AnswerError(_("This county adds no villages here"))
+    month = next(
+        (period for period in _first_months(snapshot) if period.text == request.form.get("month")), None
+    )
+    if month is None:
+        raise AnswerError(_("Choose the first month to disclose"))
+    village = plan_village(name, code, township, snapshot.county, settings)
+    if (settings.content / township / village.slug).exists():
+        raise AnswerError(_("The server already holds files of this village; ask the county's technician"))
+    return village, month
+
+
 @administration.post("/villages")
 def add_village() -> AnyResponse:
-    """Commit a village's first files, which the publisher then sends, and go on to its invitations."""
+    """Show a village's address. Once that is confirmed, commit its first files and go on to invitations."""
     context = current_context()
-    added = list[VillageAnswer]()
-    name, code, township = (text_field(request.form, field) for field in ("name", "code", "township"))
 
     def first_files() -> dict[Path, bytes]:
+        # Plan again under the lock, because another administrator may have added a village.
         snapshot = context.whole_county()
         settings = snapshot.config.settings
-        if settings.signing.requires_sign_off:
-            raise AnswerError(_("This county adds no villages here"))
-        month = next(
-            (period for period in _first_months(snapshot) if period.text == request.form.get("month")), None
-        )
-        if month is None:
-            raise AnswerError(_("Choose the first month to disclose"))
-        added.append(village := plan_village(name, code, township, snapshot.county, settings))
-        if (settings.content / township / village.slug).exists():
+        if _planned_village(snapshot) != (village, month):
             raise AnswerError(
-                _("The server already holds files of this village; ask the county's technician")
+                _("Somebody else was saving settings too. What you typed is still here; please try again")
             )
-        files = place_files((), added, snapshot.config.catalogue, month.start, settings.language)
+        files = place_files((), [village], snapshot.config.catalogue, month.start, settings.language)
         return {settings.content / path: content for path, content in files.items()}
 
     try:
+        village, month = _planned_village(context.whole_county())
+        if request.form.get("slug") != village.slug:
+            return Response(village_form(planned=village), mimetype="text/html")
         context.office.write_evidence(first_files, context.role_in({}), context.clock(), _("Add a village"))
     except AnswerError as problem:
         page = village_form(_("Nothing was added: {problem}.").format(problem=problem))
         return Response(page, 422, mimetype="text/html")
-    flash(_("{name} was added. Invite its clerk and its supervisory committee.").format(name=added[0].name))
+    flash(_("{name} was added. Invite its clerk and its supervisory committee.").format(name=village.name))
     flash(
         _(
             "Its pages and QR code will follow shortly. For its division code to work as an address, "
@@ -93,7 +106,7 @@ def add_village() -> AnyResponse:
         )
     )
     return redirect(
-        url_for("administration.show", role=AccountRole.CLERK, place=f"{township}/{added[0].slug}")
+        url_for("administration.show", role=AccountRole.CLERK, place=f"{village.township}/{village.slug}")
     )
 
 

@@ -33,13 +33,15 @@ _MOBILE = re.compile(r"1[3-9][0-9](?:[- ]?[0-9]{4}){2}")
 class SettingEntry:
     """A setting's ``stored`` rows and those of the form; a single value is one row of one cell.
 
-    It ``is_overtaken`` if somebody else has changed it too since the form was opened.
+    It ``is_overtaken`` if somebody else has changed it too since the form was opened. ``default`` are
+    the rows that apply if the file has none.
     """
 
     setting: Setting
     stored: tuple[Row, ...]
     rows: tuple[Row, ...]
     is_overtaken: bool = False
+    default: tuple[Row, ...] = ()
 
     @property
     def seen(self) -> str:
@@ -93,7 +95,7 @@ class SettingEntry:
     def value(self) -> object:
         """Return what the file is to hold; None for nothing."""
         keys = [column.key for column in self.setting.columns]
-        if not self.rows:
+        if set(self.rows) == set(self.default):
             return None
         values: list[str | dict[str, str]] = []
         for row in self.rows:
@@ -106,6 +108,8 @@ class SettingEntry:
 
     def validate(self) -> None:
         """Raise BadFormError or GitRefusedError for a new cell that is unfit for a public page."""
+        if self.default and not self.rows:
+            raise BadFormError(_("Tick at least one item"))
         for row in self.added:
             for column, cell in zip(self.setting.columns, row, strict=True):
                 is_new = cell and not any(cell in old for old in self.stored)
@@ -117,8 +121,14 @@ class SettingEntry:
                     )
 
 
-def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str, str]) -> SettingEntry:
-    """Return a setting among the file's ``values``, with what ``form`` has changed of it."""
+def read_entry(
+    setting: Setting, values: Mapping[str, Any], form: MultiDict[str, str], items: Iterable[str]
+) -> SettingEntry:
+    """Return a setting among the file's ``values``, with what ``form`` has changed of it.
+
+    ``items`` are the names of all items, which are all due unless the county chooses some.
+    """
+    default = tuple((name,) for name in items) if setting.key == "items" else ()
     value: Any = values
     for key in setting.key.split("."):
         value = (value or {}).get(key)
@@ -126,7 +136,7 @@ def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str,
     if value:
         for entry in value if setting.is_list else [value]:
             stored_rows.append(tuple(entry.get(box.key, "") if box.key else entry for box in setting.columns))
-    stored = tuple(stored_rows)
+    stored = tuple(stored_rows) or default
     known = {cell for row in stored for cell in row}
     cells = []
     for column in setting.columns:
@@ -138,7 +148,7 @@ def read_entry(setting: Setting, values: Mapping[str, Any], form: MultiDict[str,
     # values that are stored now.
     if seen is None or _digest(typed) in (seen, _digest(stored)):
         return SettingEntry(setting, stored, stored)
-    return SettingEntry(setting, stored, tuple(typed), seen != _digest(stored))
+    return SettingEntry(setting, stored, tuple(typed), seen != _digest(stored), default)
 
 
 def categories_of(config: CountyConfig) -> Mapping[str, Mapping[str, tuple[str, ...]]]:

@@ -68,7 +68,7 @@ def change(page: str) -> AnyResponse:
         snapshot = context.whole_county()
         config = load_config(context.root, needs_private=True, proposed=after)
         refuse_personal_data(snapshot, config, after, context.day(snapshot))
-        effects = find_effects(snapshot, config, context.day(snapshot))
+        effects = find_effects(context, config)
         if act != "save":
             return _page("settings_preview.html.j2", page, entries, changed=changed, effects=effects)
         if not _is_confirmed(changed):
@@ -97,7 +97,9 @@ def _read(page: str) -> tuple[bytes, list[SettingEntry]]:
     values = values_in(content)
     used = [f"thresholds.{name}" for name in used_thresholds(config.catalogue)]
     offered = (setting for setting in PAGES[page] if page != "thresholds" or setting.key in used)
-    return content, [read_entry(setting, values, request.form) for setting in offered]
+    return content, [
+        read_entry(setting, values, request.form, config.catalogue.versions) for setting in offered
+    ]
 
 
 def _is_confirmed(changed: Sequence[SettingEntry]) -> bool:

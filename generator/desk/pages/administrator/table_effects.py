@@ -6,6 +6,7 @@ import re
 import unicodedata
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator
+from dataclasses import replace
 from datetime import date
 from typing import Literal, NamedTuple
 
@@ -14,10 +15,15 @@ from generator.compare.corrections.site_change_phrases import setting_line
 from generator.core.config.catalogue.county_words import FILE, CountyWords
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.logged_settings import changes_between, setting_values
-from generator.core.language import N_, _, side_by_side, translate_message
+from generator.core.language import N_, _, side_by_side, translate_message, translate_term, with_qualifier
 from generator.core.values.resource import Resource
 from generator.core.values.schemes import slug_of
+from generator.core.values.village import Village
+from generator.desk.pages.auditor.flags.village_questions import open_questions
 from generator.desk.stores.county_cache import CountySnapshot
+from generator.desk.stores.desk_flags import DeskFlags
+from generator.desk.stores.record_status import StatusCache
+from generator.desk.web.app_context import AppContext
 from generator.desk.web.form_input import BadFormError
 from generator.privacy.allowlist import load_allowances
 from generator.privacy.detectors.detect_personal_data import office_lines
@@ -30,12 +36,16 @@ from generator.read.stems.village_files import list_files
 from generator.read.tables.csv_file import decode_csv
 from generator.render.village.period.table_warnings import public_warnings
 
-# A threshold concerns every village but can only cause reminders, so a sample of villages is checked.
+# Thresholds and the items due concern every village but take no table offline, so a sample is checked.
 _SAMPLE = 20
 # What can happen to a table: it is now withheld because of errors (offline), or no longer (online); its
 # subsidy scheme is no longer listed (unlisted); it shows names instead of only totals (named); its cells are
-# read differently (reread); or its public warnings change (reminded).
-Effect = Literal["offline", "unlisted", "online", "named", "reread", "reminded"]
+# read differently (reread); or its public warnings change (reminded). A missing record may no longer be
+# overdue (excused), become overdue (overdue), or be asked for without a deadline (asked). An auditor's open
+# question may lose its flag (unflagged).
+Effect = Literal[
+    "offline", "unlisted", "online", "named", "reread", "reminded", "excused", "overdue", "asked", "unflagged"
+]
 _REFUSALS: dict[Effect, str] = {
     "unlisted": N_("This subsidy has lists ({count}, such as {title}), so it cannot be removed or renamed"),
     "offline": N_(
@@ -90,14 +100,17 @@ def refuse_personal_data(snapshot: CountySnapshot, new: CountyConfig, content: b
                 raise BadFormError(problem.format(village=village.name))
 
 
-def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> SettingEffects:
+def find_effects(context: AppContext, new: CountyConfig) -> SettingEffects:
     """Return what the settings ``new`` do to the tables; raises BadFormError if they do harm."""
+    snapshot = context.whole_county()
+    day = context.day(snapshot)
     old, villages = snapshot.config, snapshot.county.villages
     has_limits = old.settings.thresholds != new.settings.thresholds
+    has_items = old.settings.items != new.settings.items
     # Every n-th village, so that at most ``_SAMPLE`` are checked.
-    tried = villages[:: len(villages) // _SAMPLE + 1] if has_limits else villages
+    tried = villages[:: len(villages) // _SAMPLE + 1] if has_limits or has_items else villages
     readers = [(PackageReader(config), config) for config in (old, new)]
-    tables = defaultdict(list)
+    tables: dict[Effect, list[str]] = defaultdict(list)
     if has_limits or old.settings.words != new.settings.words:
         for village in tried:
             listing = list_files(village, old)
@@ -114,9 +127,60 @@ def find_effects(snapshot: CountySnapshot, new: CountyConfig, day: date) -> Sett
     for effect, refusal in _REFUSALS.items():
         if titles := tables.get(effect):
             raise BadFormError(translate_message(refusal).format(count=len(titles), title=titles[0]))
+    proposed = replace(snapshot, config=new)
+    if has_items:
+        tables |= _owed_effects(context, proposed, tried)
+    if has_limits and (questions := _unflagged_questions(context, proposed)):
+        tables["unflagged"] = questions
     changes = changes_between(setting_values(old.settings), setting_values(new.settings))
     sample = len(tried) if len(tried) < len(villages) else 0
     return SettingEffects(dict(tables), sample, list(map(setting_line, changes)))
+
+
+def _owed_effects(
+    context: AppContext, proposed: CountySnapshot, villages: Iterable[Village]
+) -> dict[Effect, list[str]]:
+    """Return the missing records past their due dates that the desk would stop or begin asking for."""
+    snapshot = context.whole_county()
+    day = context.day(snapshot)
+    statuses = StatusCache()
+    titles: dict[Effect, list[str]] = defaultdict(list)
+    for village in villages:
+        before = context.statuses.of(village, snapshot, day)
+        after = statuses.of(village, proposed, day)
+        for key, record in {**before, **after}.items():
+            if (key in before) == (key in after) or record.due is None or record.due.day >= day:
+                continue
+            title = side_by_side(
+                village.name, with_qualifier(translate_term(record.item.title), record.period.title)
+            )
+            if record.due.is_binding:
+                titles["overdue" if key in after else "excused"].append(title)
+            elif key in after:
+                titles["asked"].append(title)
+    return titles
+
+
+def _unflagged_questions(context: AppContext, proposed: CountySnapshot) -> list[str]:
+    """Return the village and date of each open question that would lose its flag.
+
+    An administrator may not read flags, so their subjects and amounts are left out.
+    """
+    snapshot = context.whole_county()
+    day = context.day(snapshot)
+    asked = {slug for slug, _id in open_questions(snapshot.county.villages, snapshot.config, day)}
+    if not asked:
+        return []
+    before, after = (
+        flags.worklist(county, day, lambda village: village.slug in asked, is_alone=True)
+        for flags, county in ((context.flags, snapshot), (DeskFlags(), proposed))
+    )
+    kept = {question.flag.id for question in after.questions}
+    return [
+        _("{village}, asked on {day}").format(village=question.village.name, day=question.status.asked_on)
+        for question in before.questions
+        if question.status.age(day) is not None and question.flag.id not in kept
+    ]
 
 
 def _is_concerned(files: Iterable[SourceFile], old: CountyWords, new: CountyWords) -> bool:

@@ -392,14 +392,15 @@ def note_step(context: AppContext, village: Village, flag: Flag | str, kind: Ste
         raise BadFormError(
             _("The county has no place for questions and answers yet. Please tell its technician.")
         )
-    text = " ".join(request.form.get("text", "").split())
-    if len(text) > _LONGEST:
+    lines = [" ".join(line.split()) for line in request.form.get("text", "").splitlines() if line.strip()]
+    if sum(map(len, lines)) > _LONGEST:
         raise BadFormError(_("That is too long: at most {limit} characters.").format(limit=_LONGEST))
     with county_language(context.root):
         usual_role = _("village") if kind is StepKind.ANSWER else _("auditor")
     role = context.role_in(request.form) or usual_role
-    line = (kind, context.day(snapshot), role, text_field({"text": text}, "text", _LONGEST))
-    step = Step.on(flag, *line) if isinstance(flag, Flag) else Step.on_gone(flag, *line)
+    text = "\n".join(text_field({"text": line}, "text", _LONGEST) for line in lines)
+    facts = (kind, context.day(snapshot), role, text)
+    step = Step.on(flag, *facts) if isinstance(flag, Flag) else Step.on_gone(flag, *facts)
     if read_flag_log(village, snapshot.config, step.day).repeats_question(step):
         raise BadFormError(_("This question has already been asked, and is waiting for an answer."))
     files = answer_files(context, village)

@@ -6,6 +6,7 @@ The package's docstring defines "flag", "step" and "gone".
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
 from typing import NamedTuple
 
 from generator.audit.flags.find_flags import red_flags_of
@@ -13,6 +14,7 @@ from generator.audit.flags.flag_log import FlagState, GoneFlag, Step, StepKind, 
 from generator.audit.flags.red_flag import CountyRedFlag, RedFlag
 from generator.audit.pages.question_views import QuestionViews
 from generator.audit.pages.worklist import Question, Worklist
+from generator.core.config.county_config import CountyConfig
 from generator.core.language import _
 from generator.core.values.village import Village
 from generator.desk.accounts.account import AccountRole
@@ -131,16 +133,22 @@ def _last_asked(steps: Sequence[Step]) -> str:
     return next((step.text for step in reversed(steps) if step.kind is StepKind.ASK), "")
 
 
+def open_questions(villages: Iterable[Village], config: CountyConfig, day: date) -> set[tuple[str, str]]:
+    """Return the village's slug and the flag's id of each question that was asked and is not closed."""
+    asked = set()
+    for village in villages:
+        for name, steps in read_flag_log(village, config, day).steps.items():
+            is_closed = steps[-1].kind is StepKind.CLOSE
+            if not is_closed and any(step.kind is not StepKind.ANSWER for step in steps):
+                asked.add((village.slug, name))
+    return asked
+
+
 def asked_worklist(context: AppContext, villages: Iterable[Village]) -> Worklist | None:
     """Return the worklist of those ``villages`` that were asked something; None if none was."""
     snapshot = context.whole_county()
     day = context.day(snapshot)
-    asked = set()
-    for village in villages:
-        for name, steps in read_flag_log(village, snapshot.config, day).steps.items():
-            is_closed = steps[-1].kind is StepKind.CLOSE
-            if not is_closed and any(step.kind is not StepKind.ANSWER for step in steps):
-                asked.add((village.slug, name))
+    asked = open_questions(villages, snapshot.config, day)
     if not asked:
         return None
     slugs = {slug for slug, _name in asked}

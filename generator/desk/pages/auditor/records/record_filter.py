@@ -15,6 +15,7 @@ from generator.read.folders.find_files import TOWNSHIP
 from generator.read.record_path import RecordPath
 
 _Entry = TypeVar("_Entry")
+_FIELDS = ("village", "item", "period", "corrected")
 
 
 def filtered(
@@ -32,7 +33,8 @@ def filtered(
     periods = {
         span for record in records for span in (record.period, Period.holding(record.period.start, "year"))
     }
-    village, item, period = (request.args.get(name) for name in ("village", "item", "period"))
+    sent = {name: request.values[name] for name in _FIELDS if name in request.values}
+    village, item, period, corrected = map(sent.get, _FIELDS)
     places = snapshot.county.villages
     chosen = {place.folder for place in places if place.slug == village}
     folders = chosen | {place.folder for place in places if f"{place.township}/{TOWNSHIP}" in chosen}
@@ -43,7 +45,6 @@ def filtered(
         for span in spans
         if span.start <= listed.start and listed.end <= span.end
     }
-    wants_corrected = "corrected" in request.args
     wanted: dict[_Entry, None] = {}
     for entry, record, is_corrected in entries:
         if village and record.village not in folders:
@@ -52,9 +53,9 @@ def filtered(
             continue
         if period and not (record.item and record.period in within):
             continue
-        if is_corrected or not wants_corrected:
+        if is_corrected or corrected is None:
             wanted[entry] = None
     villages = village_choices(snapshot) if len(snapshot.county.villages) > 1 else ()
     titles = {record.name: translate_term(record.item.title) for record in records if record.item}
     offered_periods = sorted((listed for listed in periods if listed.kind != "day"), reverse=True)
-    return list(wanted), {"villages": villages, "titles": titles, "periods": offered_periods}
+    return list(wanted), {"villages": villages, "titles": titles, "periods": offered_periods, "sent": sent}
