@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 import jinja2
+from jinja2.nodes import EvalContext
 from markupsafe import Markup
 
 from generator.core.language import translate_counted, translate_message, translate_term
@@ -115,6 +116,7 @@ class Renderer:
             lambda singular, _plural, count: translate_counted(singular, count),
             newstyle=True,
         )
+        self._environment.globals["_"] = _message
         self._environment.policies["json.dumps_kwargs"] = {"sort_keys": True, "ensure_ascii": False}
         filters = {
             "day": day,
@@ -212,6 +214,15 @@ class Renderer:
         """Return the county's own template for the item, or its layout's."""
         name = f"items/{item.name}.html.j2"
         return name if name in self._theme.used else f"layouts/{item.layout}.html.j2"
+
+
+@jinja2.pass_eval_context
+def _message(context: EvalContext, message: str, /, **values: object) -> str:
+    """Return what Jinja's ``_`` returns. That takes three slow calls, and a village has 25,000 messages."""
+    text = translate_message(message)
+    if context.autoescape:
+        text = Markup(text)  # noqa: S704 (messages are part of the template)
+    return text % values if "%" in text else text
 
 
 def _macros(environment: jinja2.Environment, template: str) -> jinja2.environment.TemplateModule:
