@@ -14,6 +14,7 @@ from generator.core.values.finding import SetupError
 from generator.importer.staging.shorten_records import shorten_county
 from generator.read.package_reader import PackageReader
 from generator.render.data.public_table import csv_bytes
+from tests.support.cli import cunwu
 from tests.support.counties import changed, county_at, sample_packages, verdict_on, written
 from tests.support.sample import copy_sample
 
@@ -120,3 +121,14 @@ def test_a_cell_that_does_not_follow_is_never_called_redundant():
     kept = [row for row in range(len(first.table)) if ("结余", row) not in redundant_cells(alone)[first.path]]
 
     assert kept == [0, 1, 2, 3]
+
+
+def test_upgrade_clears_derived_cells_only_with_apply(tmp_path):
+    root = county_at(tmp_path)
+    before = (root / FEBRUARY).read_bytes()
+    short = dict(shorten_county(load_config(root)))[FEBRUARY]
+
+    assert cunwu("upgrade", root, "--records").returncode == 0
+    assert (root / FEBRUARY).read_bytes() == before
+    assert cunwu("upgrade", root, "--records", "--apply").returncode == 0
+    assert (root / FEBRUARY).read_bytes() == short != before

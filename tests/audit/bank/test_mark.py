@@ -56,6 +56,7 @@ def test_the_mark_is_published_without_a_correction_or_the_banks_data(tmp_path):
     assert PERSON.encode() not in public
     assert "不再记为" in run("bank", "pair", match, "--undo", "--village", "qingshi")
     assert "余额相符" in run("bank", "pair", *match.split("+"), "--village", "qingshi")
+    assert "余额相符" in run("bank", "reconcile", "--village", "qingshi")
 
 
 @pytest.mark.parametrize(("user", "codes"), [("clerk", ["change-outside"]), ("township", [])])

@@ -106,6 +106,8 @@ def test_text_and_pixels_under_an_annotation_are_gone(mark: str):
         (NAME + BOX, "/Rotate 90"),
         (NAME + "1 g " + BOX, ""),
         (NAME + "100 90 100 12 re f", ""),  # the tops of the capitals look out
+        (NAME + "80 w 90 100 m 210 100 l S", ""),
+        (NAME + "90 60 m 210 60 l 220 100 l 210 140 l 90 140 l 80 100 l h f", ""),
         (BOX + NAME, ""),
         (f"/OC /Off BDC {NAME} EMC", ""),
         (NAME, "/CropBox[10 10 300 50]"),

@@ -53,6 +53,12 @@ def test_a_folder_that_is_no_county_is_scanned_in_order_of_file_and_place(tmp_pa
     ]
 
 
+def test_a_mask_of_another_style_is_found_in_a_table_without_other_hits(tmp_path: Path):
+    write(tmp_path, a_dot_csv="n\n张*\n", b_dot_csv="n\n李*\n", c_dot_csv="n\n王*明\n")
+
+    assert places(tmp_path) == [("c.csv", 2, "n", None, "masked-mixed")]
+
+
 def test_one_file_may_be_named(tmp_path: Path):
     write(tmp_path, a_dot_txt=PHONE, b_dot_txt=PHONE)
 
