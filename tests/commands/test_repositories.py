@@ -51,7 +51,7 @@ def registered(root: Path, log: bytes) -> bytes:
     """Return the log with one more line, for the records as they lie."""
     line = next_entry(
         log,
-        record_hashes(load_config(root), datetime.now(UTC)),
+        record_hashes(load_config(root)),
         moment=datetime(2026, 2, 11, tzinfo=UTC),
         as_of=date(2026, 2, 11),
         engine="1",

@@ -34,9 +34,7 @@ def raise_to_25(text: str, subject: RecordPath) -> FileChanges:
 
 
 def sentences(changes: FileChanges, subject: RecordPath) -> list[str]:
-    correction = Correction(
-        subject.path, subject, AS_OF, "", "", "", "", CorrectionKind.CHANGED, changes, AS_OF
-    )
+    correction = Correction(subject.path, subject, AS_OF, CorrectionKind.CHANGED, AS_OF, changes)
     return list(row_sentences(correction, frozenset()))
 
 

@@ -16,7 +16,8 @@ from generator.core.git.run_git import git_lines, git_output, try_git
 from generator.core.language import N_, _, join_clauses, translate_message
 from generator.core.values.publication_log import CHINA, SET_UP, SET_UP_PATHS, LogEntry, LogKind
 from generator.core.values.publication_log import NAME as LOG
-from generator.core.values.shown_records import VILLAGE, ShownState, read_aspects, shown_after
+from generator.core.values.shown_records import VILLAGE, ShownState, read_aspects
+from generator.publish.verify.publication_proof import logged_aspects
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX, possible_paths, search_keys
 
 # The aspects that all villages share: what they are made from, and their title in messages.
@@ -111,11 +112,11 @@ def unproved_lists(entries: Sequence[LogEntry], saved: int | None) -> list[str]:
     last = _lists_after(entries)
     lists = (*before.items(), *last.items())
     unsealed = {name for name, aspects in lists if "unsealed" in aspects}
-    now = _records_after(entries)
+    now = logged_aspects(entries)
     # Gone from the site since the backup, or newly held back or missing.
     withdrawn = {
         name.removesuffix(COMMITMENT_SUFFIX)
-        for name, aspects in _records_after(entries[:saved]).items()
+        for name, aspects in logged_aspects(entries[:saved]).items()
         if name not in now
         or now[name].get("state") in {ShownState.HELD, ShownState.MISSING} - {aspects.get("state")}
     }
@@ -141,17 +142,9 @@ def _figures(aspects: Mapping[str, str] | None) -> tuple[str | None, ...]:
 
 
 def _lists_after(entries: Sequence[LogEntry]) -> dict[str, dict[str, str]]:
-    records = _records_after(entries).items()
+    records = logged_aspects(entries).items()
     return {
         name.removesuffix(COMMITMENT_SUFFIX): aspects
         for name, aspects in records
         if name.endswith(COMMITMENT_SUFFIX)
-    }
-
-
-def _records_after(entries: Sequence[LogEntry]) -> dict[str, dict[str, str]]:
-    return {
-        f"{folder}/{record}": read_aspects(text)
-        for folder, records in shown_after(entry.shown for entry in entries).items()
-        for record, text in records.items()
     }

@@ -9,7 +9,6 @@ from pathlib import Path
 from generator.core.config.config_reader import load_section
 from generator.core.git.queries import stored_setting
 from generator.core.language import _
-from generator.core.system.server_user import owner_of
 from generator.core.values.finding import SetupError
 
 _SETTINGS = "site_config/county.yaml"
@@ -24,7 +23,6 @@ class ServerState:
     work: Path  # the clone of ``repository``
     target: Path  # the folder of releases
     key: Path  # signs the log
-    user: str
     # The county's settings name the next two, so they are None before the first push.
     lists_work: Path | None = None  # the clone of ``lists``
     receipts: Path | None = None  # the store from which pages are built
@@ -49,7 +47,6 @@ def read_state(repository: Path) -> ServerState:
             _("{folder} is not a repository that cunwu install-server has set up").format(folder=repository)
         )
     work = Path(setting("work"))
-    owner = owner_of(repository)
     private, receipts = (_named_folder(work, key) for key in ("private_content", "receipts"))
     lists_work = None
     if private is not None and not private.is_relative_to(work.resolve()):
@@ -60,7 +57,6 @@ def read_state(repository: Path) -> ServerState:
         work=work,
         target=Path(setting("target")),
         key=Path(setting("key") or server_key(repository)),
-        user=owner.name if owner else "",
         lists_work=lists_work,
         receipts=receipts,
         timestamp=setting("timestamp"),

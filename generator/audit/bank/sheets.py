@@ -48,7 +48,6 @@ class ReconciliationRow(NamedTuple):
 class ReconciliationSheet(NamedTuple):
     """One reconciliation statement (调节表)."""
 
-    entity: str
     month: str
     title: str
     basis: str
@@ -100,7 +99,6 @@ def _sheet(result: Reconciliation, mark: Mark | None) -> ReconciliationSheet:
     }
     is_in_transit = not (result.agrees or faults)
     return ReconciliationSheet(
-        entity=result.entity,
         month=result.month.text,
         title=(result.month.title + " " + book_title(result.ledger.name or result.entity)).strip(),
         basis=basis,

@@ -10,7 +10,7 @@ namesake of "Bank".
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Sequence
 from decimal import Decimal
 
 from generator.core.language import join_list
@@ -20,8 +20,6 @@ from generator.core.values.resource import Resource, in_order_of_parts
 from generator.core.values.table import BookNumber
 from generator.subjects.finance.balances import Series
 from generator.subjects.finance.ledger_file import ledger_file
-
-_Openings = Mapping[Series, Decimal | None]
 
 
 def mixed_up_numbers(ledgers: Sequence[Resource], shown: Container[Resource]) -> Iterator[Finding]:

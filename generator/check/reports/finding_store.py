@@ -70,16 +70,6 @@ class FindingDicts(Collection[FindingDict]):
         """Return how many of the findings are errors."""
         return self._store.errors
 
-    def add(self, findings: Iterable[FindingDict]) -> None:
-        """Add ``findings``."""
-        self._store.add(map(finding_from_dict, findings))
-
-    def by_file(self) -> Iterator[tuple[str, list[FindingDict]]]:
-        """Yield each file with its findings."""
-        return (
-            (file, list(map(self._as_dict, file_findings))) for file, file_findings in self._store.by_file()
-        )
-
     def __iter__(self) -> Iterator[FindingDict]:
         return map(self._as_dict, self._store)
 

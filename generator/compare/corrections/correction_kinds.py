@@ -163,15 +163,15 @@ class Correction:
     path: str
     subject: RecordPath
     day: date
-    # The ``roles`` as one text. They come from the commits, and are not verified.
-    role: str
-    reason: str
-    reviewed: str
-    commit: str
     kind: CorrectionKind
-    changes: FileChanges
     # The same as ``day``, but never earlier than the file's previous correction.
     since: date
+    changes: FileChanges = field(default_factory=FileChanges)
+    # The ``roles`` as one text. They come from the commits, and are not verified.
+    role: str = ""
+    reason: str = ""
+    reviewed: str = ""
+    commit: str = ""
     chain: FollowChain = field(default=FollowChain())
     # The old and the new published version, if the publication log has them.
     before: PublicVersion | None = None

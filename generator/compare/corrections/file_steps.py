@@ -15,7 +15,6 @@ from itertools import groupby, islice, pairwise
 from math import inf
 from typing import NamedTuple
 
-from generator.compare.changes.rows.file_diff import FileChanges
 from generator.compare.changes.rows.text_table import CompareProblem
 from generator.compare.changes.village_state import RecordVersion
 from generator.compare.corrections.correction_kinds import LOST, Correction, CorrectionKind
@@ -151,12 +150,7 @@ def commit_step(
         path=file.path,
         subject=file.subject,
         day=day,
-        role="",
-        reason="",
-        reviewed="",
-        commit="",
         kind=kind,
-        changes=FileChanges(),
         since=version.since,
     )
     return FileStep(version.commit.id, file, bare, old, new, (version,))
@@ -302,12 +296,7 @@ def _dated_correction(file: PublishedFile, span: _Span, since: date) -> Correcti
         path=file.path,
         subject=file.subject,
         day=day,
-        role="",
-        reason="",
-        reviewed="",
-        commit="",
         kind=span.kind,
-        changes=FileChanges(),
         since=max(day, since),
         before=before,
         after=after,

@@ -18,7 +18,6 @@ from math import inf
 
 from generator.check.check_village import CheckedVillage
 from generator.compare.changes.record_change import Cause, RecordChange
-from generator.compare.changes.rows.file_diff import FileChanges
 from generator.compare.changes.village_state import RecordVersion, VersionReader, VillageState
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind
 from generator.compare.corrections.file_steps import (
@@ -193,12 +192,7 @@ class PublishedStates:
             path=file.path,
             subject=file.subject,
             day=day,
-            role="",
-            reason="",
-            reviewed="",
-            commit="",
             kind=kind,
-            changes=FileChanges(),
             since=day,
             after=after,
         )

@@ -12,7 +12,6 @@ from datetime import date
 from typing import NamedTuple
 
 from generator.check.arithmetic.cross_table import CrossTotal
-from generator.compare.changes.rows.file_diff import FileChanges
 from generator.compare.corrections.correction_kinds import (
     Arrival,
     Correction,
@@ -46,9 +45,7 @@ class RegisterLine(NamedTuple):
             role=self.line.prepared_by.removeprefix(UNREGISTERED),
             reason=self.line.note,
             reviewed=self.line.reviewed_by.removeprefix(UNREGISTERED),
-            commit="",
             kind=CorrectionKind.REGISTERED,
-            changes=FileChanges(),
             since=self.day,
         )
 

@@ -16,7 +16,7 @@ from math import inf
 from typing import NamedTuple
 
 from generator.compare.changes.refiled_records import follow_rows
-from generator.compare.changes.rows.file_diff import FileChanges, Tables, compare_versions, tables_by_part
+from generator.compare.changes.rows.file_diff import Tables, compare_versions, tables_by_part
 from generator.compare.changes.rows.masked_words import words_masked_between
 from generator.compare.changes.rows.refiled_rows import RowPool, may_share_rows
 from generator.compare.changes.rows.text_table import CompareProblem
@@ -131,12 +131,7 @@ class Withdrawals:
             path=resource.path,
             subject=subject,
             day=last.day,
-            role="",
-            reason="",
-            reviewed="",
-            commit="",
             kind=kind,
-            changes=FileChanges(),
             since=last.day,
         )
         return replace(removal, gone=gone, withdrawal=withdrawal)

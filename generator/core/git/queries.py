@@ -139,7 +139,6 @@ class AddedBlob(NamedTuple):
     commit: str
     blob: str
     path: str
-    is_link: bool
 
 
 class GitMessage(NamedTuple):
@@ -295,7 +294,7 @@ def list_files_at(root: Path, commit: str, *below: str) -> Iterator[tuple[str, s
 def _added_blobs(commit: str, listed: Iterable[RawChange]) -> Iterator[AddedBlob]:
     for change in listed:
         if not change.is_gone and change.mode in (*FILES, LINK):
-            yield AddedBlob(commit, change.blob, change.path, change.mode == LINK)
+            yield AddedBlob(commit, change.blob, change.path)
 
 
 def reaches(repo_root: Path, tip: str, commit: str) -> bool:

@@ -145,9 +145,9 @@ class ReviewerLists:
         ]
 
 
-def read_people(repository: Repository, name: str, commit: str = "HEAD") -> tuple[Person, ...]:
-    """Return the reviewers that a commit lists; raises SetupError for a broken list."""
-    content = repository.read([f"{commit}:{name}"])[0]
+def read_people(repository: Repository, name: str) -> tuple[Person, ...]:
+    """Return the reviewers that HEAD lists; raises SetupError for a broken list."""
+    content = repository.read([f"HEAD:{name}"])[0]
     return people_in(content) if content is not None else ()
 
 

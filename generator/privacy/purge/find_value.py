@@ -88,9 +88,7 @@ def find_values(
     reachable = frozenset(git_lines(root, "rev-list", "--objects", *everything, "--no-object-names"))
     changes = list_changes(root, everything)
     uncommitted = reachable - {change.blob for change in changes}
-    changes += [
-        AddedBlob("", blob, path, is_link=False) for blob, path in list_all_blobs(root) if blob in uncommitted
-    ]
+    changes += [AddedBlob("", blob, path) for blob, path in list_all_blobs(root) if blob in uncommitted]
     paths: dict[str, set[str]] = {}
     for change in changes:
         paths.setdefault(change.blob, set()).add(change.path)

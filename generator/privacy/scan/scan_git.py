@@ -94,11 +94,7 @@ def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     changes = list_changes(root, _EVERYTHING)
     committed = {change.blob for change in changes}
     # A ref may point at a file or a folder without any commit.
-    changes += [
-        AddedBlob("", blob, path, is_link=False)
-        for blob, path in list_all_blobs(root)
-        if blob not in committed
-    ]
+    changes += [AddedBlob("", blob, path) for blob, path in list_all_blobs(root) if blob not in committed]
     context_files = [change for change in changes if change.path.rpartition("/")[2] in NAMES]
     versions = ((change.path, content) for change, content in _contents(root, context_files))
     scanner = LeakScanner(read_county_context(versions).offices)
@@ -298,9 +294,7 @@ def allowances_at(root: Path, commit: str) -> Allowlist:
 
 
 def _county_context(root: Path, commit: str) -> CountyContext:
-    context_files = [
-        AddedBlob(commit, blob, path, is_link=False) for path, blob in list_named_files(root, commit, NAMES)
-    ]
+    context_files = [AddedBlob(commit, blob, path) for path, blob in list_named_files(root, commit, NAMES)]
     return read_county_context((change.path, content) for change, content in _contents(root, context_files))
 
 

@@ -76,11 +76,6 @@ class LogFile(NamedTuple):
         """Return the number of the last log entry that records an erasure of any kind; 0 if there is none."""
         return max((entry.number for entry in self.entries if entry.kind in ERASURES), default=0)
 
-    @property
-    def records(self) -> frozenset[str]:
-        """Return the SHA-256 of every version of a record that the log knows."""
-        return frozenset(digest for entry in self.entries for digest in entry.changes.values() if digest)
-
     def is_ahead_of(self, moment: datetime) -> bool:
         """Return whether the newest entry is later than ``moment``, which reveals a wrong clock."""
         return bool(self.entries) and self.entries[-1].moment > moment

@@ -26,11 +26,8 @@ from generator.read.stems.standing_files import depends_on_folder, logged_file, 
 _LOGGED_TREE = f"{RELEASES}/.records"
 
 
-def record_hashes(config: CountyConfig, moment: datetime | None = None) -> dict[str, str]:
-    """Read every public record file and return its SHA-256, by its canonical path.
-
-    ``moment`` has no effect; existing programs pass it.
-    """
+def record_hashes(config: CountyConfig) -> dict[str, str]:
+    """Read every public record file and return its SHA-256, by its canonical path."""
     return hashes_below(config.settings.content, config.display_path(config.settings.content))
 
 

@@ -72,7 +72,7 @@ def publication_proof(
     if target and entries and _lacks_site(Path(target)):
         message = _("The remote is up to date, but there is no site in {folder}. {advice}")
         return PublicationProof(message.format(folder=target, advice=advice), has_failed=True)
-    shown = _logged_aspects(entries)
+    shown = logged_aspects(entries)
     stopped = sorted(path for path, aspects in shown.items() if WAITS in aspects)
     unlogged = [path for path in _unlogged(root, settings, entries) if path not in stopped]
     is_waiting = git_output(root, "config", _WAITING) == str(len(entries))
@@ -136,7 +136,7 @@ def _remember_outcome(
         run_git(root, "config", _SERVER, without_password(address))
 
 
-def _logged_aspects(entries: Sequence[LogEntry]) -> dict[str, dict[str, str]]:
+def logged_aspects(entries: Sequence[LogEntry]) -> dict[str, dict[str, str]]:
     """Return the newest logged properties (aspects) of each record's page, by the record's path."""
     return {
         f"{folder}/{record}": read_aspects(text)

@@ -153,41 +153,41 @@ def manifest_of_site(read: Read) -> Manifest | None:
 
 
 def verify_log(
-    content: bytes | None, site: str | None, display_path: str = LOG, facts: Mapping[str, str] | None = None
+    content: bytes | None, site: str | None, facts: Mapping[str, str] | None = None
 ) -> Iterator[Finding]:
     """Yield the faults of a log, and a finding if its last entry does not have the root hash ``site``.
 
     ``facts`` is the metadata of that site's manifest. Its date and program version must match the entry.
     """
     if content is None:
-        yield Finding.of("log-missing", Place(display_path))
+        yield Finding.of("log-missing", Place(LOG))
         return
     entries, faults = read_log(content, read_long_line)
     for line in faults:
-        yield Finding.of("log-chain", Place(display_path, line))
+        yield Finding.of("log-chain", Place(LOG, line))
     earlier = turned_back(entries)
     if earlier:
-        yield Finding.of("log-time", Place(display_path, earlier[0]), count=len(earlier))
+        yield Finding.of("log-time", Place(LOG, earlier[0]), count=len(earlier))
     if site is not None and (not entries or entries[-1].site != site):
-        yield Finding.of("site-not-logged", Place(display_path, len(entries) or None))
+        yield Finding.of("site-not-logged", Place(LOG, len(entries) or None))
     elif entries and facts:
         logged = {"as_of": entries[-1].as_of.isoformat(), "engine": entries[-1].engine}
         for name, value in logged.items():
             if facts.get(name, value) != value:
-                yield Finding.of("site-not-logged", Place(display_path, entries[-1].number, name))
+                yield Finding.of("site-not-logged", Place(LOG, entries[-1].number, name))
 
 
-def verify_growth(older: bytes, newer: bytes, display_path: str = LOG) -> Iterator[Finding]:
+def verify_growth(older: bytes, newer: bytes) -> Iterator[Finding]:
     """Yield a finding at the first differing line if the log ``newer`` does not extend the copy ``older``."""
     if is_append_only(older, newer):
         return
     pairs = zip(older.split(b"\n"), newer.split(b"\n"), strict=False)
     differing = (number for number, (old, new) in enumerate(pairs, start=1) if old != new)
     line = next(differing, newer.count(b"\n") + 1)
-    yield Finding.of("log-not-grown", Place(display_path, line))
+    yield Finding.of("log-not-grown", Place(LOG, line))
 
 
-def verify_clone(local: bytes, published: bytes, display_path: str = LOG) -> Iterator[Finding]:
+def verify_clone(local: bytes, published: bytes) -> Iterator[Finding]:
     """Yield a finding if a repository's ``local`` log conflicts with the ``published`` log or is behind it.
 
     One log must extend the other. A repository that only lacks the newest entries gets a warning.
@@ -196,9 +196,9 @@ def verify_clone(local: bytes, published: bytes, display_path: str = LOG) -> Ite
     """
     if local != published and is_append_only(local, published):
         missing = published.count(b"\n") - local.count(b"\n")
-        yield Finding.of("log-behind", Place(display_path), count=missing)
+        yield Finding.of("log-behind", Place(LOG), count=missing)
     else:
-        yield from verify_growth(published, local, display_path)
+        yield from verify_growth(published, local)
 
 
 def verify_local_log(root: Path, published: bytes) -> Iterator[Finding]:
@@ -232,21 +232,20 @@ def with_lag_told_once(findings: Sequence[Finding], entries: Sequence[LogEntry])
     ]
 
 
-def verify_head(entries: Sequence[LogEntry], head: str, display_path: str = LOG) -> Iterator[Finding]:
+def verify_head(entries: Sequence[LogEntry], head: str) -> Iterator[Finding]:
     """Yield a finding if no log entry's hash begins with ``head``, or if ``head`` has under 8 digits.
 
     Spaces and hyphens are ignored, because posters print the hash in groups of four digits.
     """
     digits = head.lower().replace("-", "").replace(" ", "")
     if len(digits) < 8 or not any(entry.digest.startswith(digits) for entry in entries):
-        yield Finding.of("log-not-grown", Place(display_path))
+        yield Finding.of("log-not-grown", Place(LOG))
 
 
 def verify_versions(
     entries: Sequence[LogEntry],
     is_committed: Callable[[str, str], bool],
     purged: Mapping[str, frozenset[str] | None],
-    display_path: str = LOG,
 ) -> Iterator[Finding]:
     """Yield a finding for each logged version of a record that is missing from the git history.
 
@@ -259,7 +258,7 @@ def verify_versions(
     lines = {entry.record: entry.number for entry in entries if entry.kind == LogKind.PURGE}
     for record, number in lines.items():
         if purged.get(record) is None:
-            yield Finding.of("purge-unproved", Place(display_path, number), number=number)
+            yield Finding.of("purge-unproved", Place(LOG, number), number=number)
     explained = {record: PurgedPaths(names) for record, names in purged.items() if names}
     for entry in entries:
         lost = (path for path, digest in entry.changes.items() if digest and not is_committed(path, digest))

@@ -135,10 +135,10 @@ def folded_key(key: str) -> str:
     return folded(plain_heading(key)) or key
 
 
-def as_csv(text: str, blank_header: Sequence[str] = ()) -> str:
+def as_csv(text: str) -> str:
     """Return the CSV text of a YAML table. Any other text, such as CSV, is returned unchanged."""
     table = yaml_table(text)
-    return text if table is None else table.csv_text(blank_header)
+    return text if table is None else table.csv_text()
 
 
 def yaml_table(text: str) -> YamlTable | None:

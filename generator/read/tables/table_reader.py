@@ -19,7 +19,7 @@ from generator.core.values.table import Table
 from generator.read.formats.cells.amounts import long_decimal, number_form
 from generator.read.formats.cells.damaged_text import CELL_LIMIT, FORMULA, UNSEEN, damage_of
 from generator.read.formats.cells.date_orders import choice_of_dates
-from generator.read.formats.cells.quoting import is_long_number, quoted, quoted_heading
+from generator.read.formats.cells.quoting import is_long_number, quoted
 from generator.read.tables.column_parsers import ColumnParser
 from generator.read.tables.frictionless_adapter import FrictionlessValidator
 from generator.read.tables.row_doubts import as_note
@@ -187,12 +187,6 @@ class TableReader:
         The placeholder is used for every cell of a list of persons, and for a long number in any table.
         """
         return translate_message(HIDDEN) if self.hides_values or is_long_number(text) else quoted(text)
-
-    def heading(self, text: str) -> str:
-        """Return a heading for quoting in a finding. In a list of persons it is hidden: it may be a name."""
-        return (
-            translate_message(HIDDEN) if self.hides_values or is_long_number(text) else quoted_heading(text)
-        )
 
     def _read_cells(
         self,

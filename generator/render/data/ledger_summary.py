@@ -119,11 +119,6 @@ def covered_until(resource: Resource, as_of: date) -> date | None:
     return max(days, default=None)
 
 
-def is_classified(resource: Resource) -> bool:
-    """Return whether every entry of a ledger states its category."""
-    return resource.table.schema.name_of("category") not in resource.table.unstated
-
-
 def is_money_table(resource: Resource) -> bool:
     """Return whether the resource has a balance check and is not held back."""
     return not resource.is_held_back and balance_check(resource.item) is not None

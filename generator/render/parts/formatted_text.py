@@ -53,7 +53,7 @@ def cell_texts(line: ArticleLine) -> tuple[str, ...]:
     return tuple(cell.strip() for cell in _written_cells(line))
 
 
-def flat_blocks(lines: Sequence[ArticleLine]) -> Iterator[Block]:
+def _flat_blocks(lines: Sequence[ArticleLine]) -> Iterator[Block]:
     """Yield paragraphs and tables. Consecutive rows form a table if they have a header or equal widths."""
     for are_rows, group in groupby(lines, key=is_row):
         run = list(group)
@@ -75,7 +75,7 @@ def _blocks(lines: Sequence[ArticleLine], depth: int) -> list[Block]:
         if is_nested:
             blocks.append(Block(entries=tuple(_items(list(group), depth + 1))))
         else:
-            blocks += flat_blocks(list(group))
+            blocks += _flat_blocks(list(group))
     return blocks
 
 

@@ -81,11 +81,6 @@ class VillageCard(NamedTuple):
         return qualified(heading, [self.scope]) if self.scope else heading
 
     @property
-    def lines(self) -> tuple[str, ...]:
-        """Return all but the balance as text, for counties' templates."""
-        return tuple(filter(None, (self.scope, self.until, *map(" ".join, self.figures), *self.cautions)))
-
-    @property
     def label(self) -> str:
         """Return the text that precedes the balance in a picture, a copied text and speech."""
         qualifiers = join_statements(

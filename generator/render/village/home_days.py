@@ -41,11 +41,6 @@ class HomeDay(NamedTuple):
     # False for a notice without a deadline: ``line`` then has the day on which it was posted.
     has_day: bool = True
 
-    @property
-    def heading(self) -> str:
-        """Return the title, for counties' templates."""
-        return self.line.title
-
 
 def home_days(village_data: VillageData) -> tuple[HomeDay, ...]:
     """Return the coming dates, each after the document that changes it, and then the other new notices."""

@@ -33,7 +33,6 @@ from generator.render.village.home_page import site_name
 from generator.render.village.period.period_view import PeriodView, period_view
 from generator.render.village.period.row_lists import row_lists
 
-PAPERS = ("a4", "a3")  # paper sizes
 # About five A4 pages: readable on a wall, and printed in under two seconds.
 MOST_ROWS = 120
 _MAX_NARROW_COLUMNS = 8
@@ -170,7 +169,7 @@ def poster_view(
 
 
 def poster_html(view: PosterView, renderer: Renderer, paper: str) -> str:
-    """Return the sheet as a document of its own, for the printer of ``paper`` (one of PAPERS)."""
+    """Return the sheet as a document of its own, for the printer of ``paper`` ("a4" or "a3")."""
     return renderer.content("poster.html.j2", "", neutral_view=view, paper=paper, language=current_language())
 
 

@@ -110,12 +110,6 @@ class Row:
         return self.text(self.table.schema.name_of(role))
 
     @property
-    def leads(self) -> list[str]:
-        """Return the description (the ``lead`` column) of every row in this row's table."""
-        cells = self.table.values.get(self.table.schema.name_of("lead") or "", ())
-        return [cell for cell in cells if isinstance(cell, str)]
-
-    @property
     def receipts(self) -> tuple[Receipt, ...]:
         """Return the receipts that the row names."""
         return receipts_in(self.role(ROLE))

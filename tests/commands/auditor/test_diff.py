@@ -234,7 +234,7 @@ def test_lists_and_public_records_are_not_compared_together(records: Records):
 
 def test_a_day_is_what_was_public_then_whatever_day_a_commit_claims(records: Records):
     moment = datetime(2026, 2, 5, tzinfo=UTC)
-    shown = record_hashes(load_config(records.root), moment)
+    shown = record_hashes(load_config(records.root))
     line = next_entry(b"", shown, moment=moment, as_of=moment.date(), engine="1", site=START).line()
     (records.root / LOG).write_bytes(line + b"\n")
     correct(records, "2026-01-01")

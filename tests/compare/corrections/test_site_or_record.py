@@ -8,7 +8,6 @@ from decimal import Decimal
 
 import pytest
 
-from generator.compare.changes.rows.file_diff import FileChanges
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind, ShownChange
 from generator.compare.corrections.site_or_record import (
     SetupTransition,
@@ -37,7 +36,7 @@ def changed_page(config: CountyConfig, record: str, names: str, before: str, aft
     path = f"content/qingxi/qingshi/{record}"
     subject = parse_record_path(path, config)
     assert subject.item is not None
-    correction = Correction(path, subject, DAY, "", "", "", "", CorrectionKind.RULES, FileChanges(), DAY)
+    correction = Correction(path, subject, DAY, CorrectionKind.RULES, DAY)
     shown = ShownChange(tuple(names.split()), read_aspects(before), read_aspects(after))
     return replace(correction, after=PublicVersion(2, DAY, DAY, "", path), shown=shown)
 

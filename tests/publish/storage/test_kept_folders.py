@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import hashlib
-from datetime import UTC, date, datetime, timedelta
+from datetime import date
 from pathlib import Path
 
 import pytest
@@ -125,13 +125,13 @@ def test_a_list_is_over_on_the_earlier_of_two_days(day: str, now: str | None, is
 
 def test_a_record_that_changed_is_hashed_anew_and_hidden_files_are_none(tmp_path: Path):
     root = county_at(tmp_path)
-    config, later = load_config(root), datetime.now(UTC) + timedelta(hours=1)
+    config = load_config(root)
     file, hidden = "content/dong/xi/village.yaml", "content/dong/.draft.csv"
     (root / hidden).write_text("x", encoding="ascii")
 
-    first = record_hashes(config, later)
+    first = record_hashes(config)
     (root / file).write_bytes((root / file).read_bytes() + b"# more\n")
-    second = record_hashes(config, later)
+    second = record_hashes(config)
 
     assert hidden not in first
     assert second[file] == hashlib.sha256((root / file).read_bytes()).hexdigest()

@@ -41,7 +41,8 @@ def test_poster_and_township_page_set_it_apart_too(county: SmallCounty):
 
     assert " ".join(row[1] for row in equation.rows) == "100,000.00 3,000.00 200.00 50,000.00 20,000.00"
     card = village_card(packed(books=[book._asdict() for book in newest_books(book)]))
-    assert card.lines[-3:] == ("2026年1月收入 3,000 元", "2026年1月支出 200 元", NOTE)
+    assert card.figures[-2:] == (("2026年1月收入", "3,000 元"), ("2026年1月支出", "200 元"))
+    assert card.cautions == (NOTE,)
 
 
 def test_the_balance_names_what_is_invested(county: SmallCounty):

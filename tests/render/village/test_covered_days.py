@@ -43,8 +43,8 @@ def test_empty_periods_at_either_end_and_in_between_complete_a_year(county):
     year = newest_year(county)
 
     assert (year.span, year.remarks) == ("2025年全年", ())
-    assert [figure.split()[0] for _label, figure in year.equation] == ["1,000.00", "360.00", "1,360.00"]
-    assert "12月31日" in year.equation[-1][0]
+    assert [line.value for line in year.lines if line.value] == [1000, 360, 1360]
+    assert "12月31日" in year.lines[-1].label
 
 
 @pytest.mark.parametrize("empty", ["2026-02--2", "2026-11"])

@@ -29,7 +29,7 @@ class Public(Corrections):
         log = self.county.root / LOG
         content = log.read_bytes() if log.is_file() else b""
         moment = datetime.fromisoformat(f"{day}T04:00:00").replace(tzinfo=UTC)
-        records = record_hashes(self.config, moment)
+        records = record_hashes(self.config)
         entry = next_entry(
             content, records, moment=moment, as_of=date.fromisoformat(day), engine=engine, site=START
         )

@@ -104,7 +104,7 @@ def test_an_argument_that_is_neither_a_day_nor_a_period_nor_a_path_is_refused(
 def test_the_published_records_of_a_removed_village_are_reported(records: Records):
     def publish(day: int) -> None:
         moment, log = datetime(2026, 3, day, tzinfo=UTC), records.root / LOG
-        shown = record_hashes(load_config(records.root), moment)
+        shown = record_hashes(load_config(records.root))
         before = log.read_bytes() if log.exists() else b""
         entry = next_entry(before, shown, moment=moment, as_of=moment.date(), engine="1", site=START)
         log.write_bytes(before + entry.line() + b"\n")

@@ -20,9 +20,6 @@ from generator.core.values.nature import Nature
 # The categories "internal transfer" and "money owed or owing".
 TRANSFER = "内部转账"
 UNSETTLED = "往来款"
-# The headings "counter account" and "sub-account".
-OTHER_SIDE_HEADING = "对方科目"
-DETAIL_HEADING = "明细科目"
 
 
 class Effect(Enum):

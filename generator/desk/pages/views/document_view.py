@@ -37,7 +37,6 @@ class FieldView:
     kind: str
     choices: tuple[str, ...]
     help: str
-    limit: int
     is_required: bool
     messages: tuple[str, ...]
     is_wrong: bool
@@ -164,7 +163,6 @@ def field_view(field: Field, name: str, text: str, findings: list[CellFinding], 
         kind=kind,
         choices=choices,
         help=_help(field, kind),
-        limit=int(field.constraints.get("maxLength", 0)) or 2000,
         is_required=field.is_required,
         role=field.role,
         messages=tuple(map(finding_text, findings)),

@@ -38,11 +38,6 @@ class SumsView:
     title: str = ""
 
     @property
-    def is_proved(self) -> bool:
-        """Return whether something proves these sums, and nothing contradicts them."""
-        return bool(self.sums.witnesses) and not self.sums.differs
-
-    @property
     def difference(self) -> str:
         """Return how far the clerk's figure is from the table's; "" where it is not."""
         figure = self.sums.given

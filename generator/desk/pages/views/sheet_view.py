@@ -51,7 +51,6 @@ class RowView:
     state: str
     left_out: str  # why it is not a record
     before: int  # how many rows directly above it are not listed
-    is_lone: bool  # whether it has a single filled cell, as a title does
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,7 +132,6 @@ def view_sheet(
                 state=_worst_severity(by_row.get(row, ())),
                 left_out=left_out.get(row + 1, ""),
                 before=row - last - 1,
-                is_lone=sum(bool(cell.text) for cell in cells) == 1,
             )
         )
         last = row

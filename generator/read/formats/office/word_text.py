@@ -20,11 +20,10 @@ _LOCATION_BY_PART = {"document": None, "comments": "comment"}
 
 
 class WordParagraph(NamedTuple):
-    """A paragraph outside tables; ``line`` counts all paragraphs, ``is_numbered`` marks a list entry."""
+    """A paragraph outside tables; ``line`` counts all paragraphs."""
 
     text: str
     line: int
-    is_numbered: bool
 
 
 @dataclass(slots=True)
@@ -66,16 +65,11 @@ def parse_word_part(content: bytes, *, as_printed: bool) -> list[WordParagraph |
     runs: list[str] = []
     line = 0
     is_text = False
-    is_numbered = False
 
     def start(tag: str, attributes: dict[str, str]) -> None:
-        nonlocal is_text, is_numbered
+        nonlocal is_text
         is_text = tag in text_tags
-        if tag == "p":
-            is_numbered = False
-        elif tag == "numId":
-            is_numbered = any(key.endswith("val") and value != "0" for key, value in attributes.items())
-        elif tag == "tbl":
+        if tag == "tbl":
             tables.append(WordTable())
         elif tag == "tr" and tables:
             tables[-1].rows.append([])
@@ -92,7 +86,7 @@ def parse_word_part(content: bytes, *, as_printed: bool) -> list[WordParagraph |
             if tables:
                 tables[-1].open_cell.append(text)
             elif text:
-                blocks.append(WordParagraph(text, line, is_numbered))
+                blocks.append(WordParagraph(text, line))
         elif tag == "tc" and tables and tables[-1].rows:
             cell = tables[-1].open_cell
             tables[-1].rows[-1].append(

@@ -57,7 +57,6 @@ class TrialBalance(NamedTuple):
 
     heading: Heading
     titles: Sequence[str]
-    account_columns: Sequence[HeadingLabel]
     balances: Sequence[MoneyBalances]
     opens_year: bool
 
@@ -85,7 +84,7 @@ def read_trial_balance(grid: Grid) -> TrialBalance | None:
         return None
     sheet = _Sheet(grid, heading, accounts, titles)
     balances = list(sheet.money_balances(opening, closing))
-    return TrialBalance(heading, titles, accounts, balances, not of_period) if balances else None
+    return TrialBalance(heading, titles, balances, not of_period) if balances else None
 
 
 def _find_heading(grid: Grid) -> Heading | None:

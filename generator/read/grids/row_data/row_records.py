@@ -199,7 +199,6 @@ class ReadContext:
     filled: Mapping[tuple[int, int], tuple[int, int]]
     # Collects the result.
     reading: TableRows
-    carried: dict[str, Decimal] = field(default_factory=dict)
     # The side, "income" or "expense", of each section heading so far. The last one applies to the current
     # row.
     captions: list[str] = field(default_factory=list)

@@ -58,11 +58,6 @@ class GroupNames:
         self._is_caption = False
         self._filled = 0
 
-    @property
-    def current(self) -> str:
-        """Return the group of the last record."""
-        return self._name
-
     def reach(self, row: int) -> None:
         """Use the group of the block that ``row`` is in. Rows must be reached from top to bottom."""
         while self._starts and self._starts[-1].row <= row:

@@ -36,7 +36,6 @@ class AnswerLines:
         self._figures = figures
         self._village = figures.village
         self._resource = figures.resource
-        self._rule = figures.rule
         self._row_keys: Sequence[str] = ()
 
     def lines(self, rule: LinesRule) -> Iterator[AnswerLine]:

@@ -8,18 +8,11 @@ from typing import NamedTuple
 from generator.core.values.per_village import per_village_and_language
 from generator.core.values.table import Table
 from generator.read.formats.office.text_blocks import row_text
-from generator.render.parts.formatted_text import Block, cell_texts, flat_blocks, is_row, text_blocks
+from generator.render.parts.formatted_text import Block, cell_texts, is_row, text_blocks
 from generator.subjects.rules.article import Article, ArticleLine, articles_in_table, citations
 
 # Up to this many articles need no table of contents.
 FEW_ARTICLES = 8
-
-
-class Passage(NamedTuple):
-    """A part of an article: either the ``text`` of a paragraph, or the ``rows`` of a table."""
-
-    text: str = ""
-    rows: tuple[tuple[str, ...], ...] = ()
 
 
 class ShownArticle(NamedTuple):
@@ -50,13 +43,6 @@ class ShownArticle(NamedTuple):
     def blocks(self) -> list[Block]:
         """Return the formatted paragraphs, lists and tables."""
         return text_blocks(self.lines)
-
-    @property
-    def passages(self) -> list[Passage]:
-        """Return the paragraphs and tables as plain text, for counties' templates."""
-        return [
-            Passage(block.text, tuple(row.texts for row in block.rows)) for block in flat_blocks(self.lines)
-        ]
 
 
 def is_rule_book(table: Table) -> bool:

@@ -114,8 +114,6 @@ class StandardsCard(NamedTuple):
     warning: str
     schemes: tuple[SchemeView, ...]
     source: ListLink
-    # Always empty; counties' templates may name it.
-    note: str = ""
     # What follows every result of a document: its day of payment.
     terms: str = ""
     year: int = 0

@@ -103,14 +103,12 @@ Office = tuple[str, int, list[RaceChart], str]
 
 
 class ElectionView(NamedTuple):
-    """The page of one vote. The last three fields repeat parts of ``team``, for custom templates."""
+    """The page of one vote."""
 
     team: TeamCard
     reason: str
     links: list[ListLink]
     offices: list[Office]
-    turnout: list[list[str]]
-    quorum: list[str]
 
 
 def current_card(village_data: VillageData, item_name: str) -> TeamCard | None:
@@ -204,8 +202,6 @@ def election_view(village_data: VillageData, resource: Resource) -> ElectionView
         reason=vote.reason,
         links=list(_links(village_data, resource)),
         offices=offices,
-        turnout=turnout.rows,
-        quorum=turnout.quorum,
     )
 
 

@@ -1,25 +1,24 @@
-"""What the bills of a year and of a month share: bars, the equation, and the entities beneath a sum.
+"""What the bills of a year and of a month share: bars, balances, and the entities beneath a sum.
 
 A "bill" is the statement of a period's money for villagers. An "entity" is a body with its own money.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 from decimal import Decimal
 from itertools import pairwise
 from typing import NamedTuple
 
-from generator.check.arithmetic.continuity import left_behind
 from generator.core.language import _, pgettext, translate_term, with_term
 from generator.core.values.book_names import book_name
 from generator.core.values.period import Period
-from generator.core.values.table import ZERO, known_sum
+from generator.core.values.table import known_sum
 from generator.render.answers.ledger_payments import Payment
 from generator.render.answers.named_persons import names_somebody
-from generator.render.answers.passing_money import has_earmarked_money, passing_lines, passing_sums
+from generator.render.answers.passing_money import passing_lines, passing_sums
 from generator.render.answers.time_spans import covered_days, previous
 from generator.render.data.ledger_summary import (
     LedgerSummary,
@@ -35,13 +34,9 @@ from generator.render.parts.charts import bar_percent
 from generator.render.parts.number_text import (
     YUAN,
     amount,
-    day,
-    exact_figure,
     in_unit,
     ledger_figure,
     money_text,
-    month_day,
-    rounded_amount,
 )
 from generator.render.village.year.ledger_charts import in_yuan
 from generator.render.village.year.ledger_icons import icon_of
@@ -81,19 +76,6 @@ def yuan(value: Decimal) -> str:
 def share_of(value: Decimal, longest: Decimal) -> int:
     """Return the length of a bar in per cent; a negative amount has none."""
     return bar_percent(value, longest) if value > 0 else 0
-
-
-def side_rows(sums: MoneySums) -> tuple[BillRow, BillRow]:
-    """Return income and spending as two bars on one scale; a note has a large sum in everyday form."""
-
-    def side(name: str, value: Decimal, tone: str) -> BillRow:
-        notes = (rounded_amount(value),) if exact_figure(value) else ()
-        return BillRow(name, yuan(value), share_of(value, longest), tone, notes=notes)
-
-    income = sums.total("income")
-    expense = sums.total("expense")
-    longest = max(income, expense)
-    return side(sums.label("income"), income, "in"), side(sums.label("expense"), expense, "out")
 
 
 def entity_parts(summaries: Sequence[LedgerSummary]) -> tuple[EntityPart, ...]:
@@ -213,86 +195,11 @@ def balance_span(
     )
 
 
-def equation_of(
-    village_data: VillageData, summaries: Sequence[LedgerSummary], coverage: Coverage | None = None
-) -> tuple[tuple[str, str], ...]:
-    """Return a ``balance_span`` as (label, figure) for released templates; () if the last balance is unknown.
-
-    Where a period is missing, or the figures do not add up, only the last line is returned.
-    """
-    sums, start, last, opening, joined, left, has_gap = balance_span(village_data, summaries, coverage)
-    if left is None:
-        return ()
-    totals = [in_yuan(summary) for summary in sums.summaries]
-    closing = _("Balance on {day}").format(day=day(last)) if last else pgettext("short", "Closing balance")
-    change = sum(total.change for total in totals)
-    if has_gap or opening is None or joined is None or opening + joined + change != left:
-        return ((closing, yuan(left)),)
-    closing = _("Balance on {day}").format(day=month_day(last)) if last else closing
-    end = sums.summaries[-1].resource.period.end
-    before = start - timedelta(days=1)
-    since = month_day(before) if before.year == end.year else _("31 December")
-    is_net_misleading = not sums.is_neutral and has_earmarked_money(village_data, end)
-    flows = _side_lines(sums) if is_net_misleading else [_net_line(sums)]
-    return (
-        (_("Balance on {day}").format(day=since), yuan(opening)),
-        *_movement_lines(sums, flows, joined=joined, moved=sum((total.moved for total in totals), ZERO)),
-        (_("= {what}").format(what=closing), yuan(left)),
-    )
-
-
 def previous_balance(village_data: VillageData, first: LedgerSummary) -> VillageBalance:
     """Return the balance of the period before ``first``; empty unless a single ledger provides it."""
     earlier = [] if first.resource.position else previous(village_data, first.resource)
     summary = village_data.summaries.get(earlier[0].path) if len(earlier) == 1 else None
     return VillageBalance() if summary is None else balance_of([summary])
-
-
-def _movement_lines(
-    sums: MoneySums, flows: Sequence[tuple[str, str]], *, joined: Decimal, moved: Decimal
-) -> Iterator[tuple[str, str]]:
-    """Yield (label, figure) for each step from the opening to the closing balance.
-
-    ``joined`` is by how much opening balances exceed the closing balances before them, ``flows`` are the
-    lines for income and spending, and ``moved`` is the net amount of internal transfers.
-    """
-    if joined:
-        if any(left_behind(file) for summary in sums.summaries for file in summary.resources):
-            label = (
-                _("+ Difference from the previous period")
-                if joined > 0
-                else _("− Difference from the previous period")
-            )
-        else:
-            label = (
-                _("+ Higher opening balance (e.g. accounts added)")
-                if joined > 0
-                else _("− Lower opening balance (e.g. accounts omitted)")
-            )
-        yield label, yuan(abs(joined))
-    yield from flows
-    for label, value in passing_lines(passing_sums(sums.summaries)):
-        yield label, yuan(value)
-    if moved:
-        yield _("+ Net internal transfers"), yuan(moved)
-
-
-def _net_line(sums: MoneySums) -> tuple[str, str]:
-    """Return one line for the difference between income and spending."""
-    net = sums.total("income") - sums.total("expense")
-    if net > 0:
-        return sums.choose(_("+ More received than spent"), _("+ More in than out")), yuan(net)
-    if net < 0:
-        return sums.choose(_("− More spent than received"), _("− More out than in")), yuan(-net)
-    return sums.choose(_("+ Income equals spending"), _("+ Money in equals money out")), yuan(ZERO)
-
-
-def _side_lines(sums: MoneySums) -> list[tuple[str, str]]:
-    """Return a line for income and one for spending, which draw no conclusion from their difference."""
-    return [
-        (_("+ {side}").format(side=sums.label("income")), yuan(sums.total("income"))),
-        (_("− {side}").format(side=sums.label("expense")), yuan(sums.total("expense"))),
-    ]
 
 
 def category_name(category: str) -> str:

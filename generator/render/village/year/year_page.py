@@ -65,12 +65,11 @@ from generator.render.renderer import Renderer
 from generator.render.village.year.bill_parts import (
     BillRow,
     EntityPart,
+    balance_span,
     category_name,
     entity_parts,
-    equation_of,
     payment_row,
     share_of,
-    side_rows,
 )
 from generator.render.village.year.comparison_url import comparison_url
 from generator.render.village.year.ledger_charts import FlowChart, recent_flows
@@ -136,8 +135,6 @@ class YearView(NamedTuple):
     source: str
     links: tuple[ListLink, ...]
     answer: Answer | None = None
-    sides: tuple[BillRow, ...] = ()
-    equation: tuple[tuple[str, str], ...] = ()
     parts: tuple[EntityPart, ...] = ()
     categories: tuple[CategoryBars, ...] = ()
     large: LargePayments | None = None
@@ -243,11 +240,11 @@ def year_view(
     )
     brief = sums.choose(_("income was {amount}."), _("total money in was {amount}."))
     flows = recent_flows(village_data, year.summaries, year.coverage.empty_in(year.year))
-    equation = equation_of(village_data, year.summaries, year.coverage)
-    figures = [(sums.label(side), sums.total(side)) for side in SIDES]
-    if equation:
-        figures += _closing_balance(village_data, year)
-    has_rounded = any(is_rounded(value) for _label, value in figures)
+    figures = [sums.total(side) for side in SIDES]
+    closing = balance_span(village_data, year.summaries, year.coverage).closing
+    if closing is not None:
+        figures.append(closing)
+    has_rounded = any(map(is_rounded, figures))
     source = join_sentences(source, basis, _("Large figures are rounded.") if has_rounded else "")
     is_monthly = flows.is_monthly if flows else year.summaries[0].resource.period.kind == "month"
     return YearView(
@@ -257,11 +254,9 @@ def year_view(
         source=source,
         links=links,
         answer=lead._replace(lines=(), brief=brief.format(amount=money_text(sums.total("income")))),
-        sides=side_rows(sums),
         is_neutral=sums.is_neutral,
         lines=year_sum(village_data, year),
         remarks_in_sum=tuple(passing_remarks(passing_sums(sums.summaries))),
-        equation=equation,
         parts=entity_parts(year.summaries),
         categories=tuple(_categories(village_data, year, listing)),
         large=_large(village_data, year, listing) if listing.payments else None,

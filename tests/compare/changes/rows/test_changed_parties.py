@@ -27,9 +27,7 @@ def moved(name: str, text: str, before: str, after: str, hidden: tuple[str, ...]
     changes = compare_versions(text.format(before).encode(), text.format(after).encode(), subject)
     with use_language(load_language(ROOT, "en")):
         changes = without_words(changes, hidden)
-    return moved_money(
-        Correction(subject.path, subject, DAY, "", "", "", "", CorrectionKind.CHANGED, changes, DAY)
-    )
+    return moved_money(Correction(subject.path, subject, DAY, CorrectionKind.CHANGED, DAY, changes))
 
 
 @pytest.mark.parametrize(

@@ -109,7 +109,11 @@ def test_a_pasted_table_keeps_each_figure_in_its_column(end: str):
 
     first, second = read_articles(read(text, "txt")[1]["条款"])
 
-    assert first.passages[-1].rows[1:] == (("1", "扫路", "5", ""), ("2", "烧荒", "", "3"))
+    rows = first.blocks[-1].rows[1:]
+    assert [row.texts for row in rows] == [
+        ("1", "扫路", "5", ""),
+        ("2", "烧荒", "", "3"),
+    ]
     assert second.texts == ("拴狗。",)
 
 

@@ -36,7 +36,7 @@
 
   // A bill's largest payments stand in a card of their own, which speaks for the answer.
   function linesOf(card, isShared) {
-    var box = card.querySelector("[data-largest]") || card.querySelector(".fat, .adds") && all("[data-largest]", article)[0] || card, lines = all("[data-line]", card.dataset.lines ? article.querySelector(card.dataset.lines) : box);
+    var box = card.querySelector("[data-largest]") || card.querySelector(".adds") && all("[data-largest]", article)[0] || card, lines = all("[data-line]", card.dataset.lines ? article.querySelector(card.dataset.lines) : box);
     if (box !== card) lines = lines.slice(0, HEARD_LINES);
     if (isList || isShared && box.dataset.answer === "private") lines = [];
     var largest = box.dataset.largest === "neutral" ? pgettext("unclassified", "The largest payments") : _("The largest payments");
@@ -49,7 +49,7 @@
   }
 
   function balanceOf(card) {
-    return all("p[data-balance], [data-balance] tr:last-child > *", card).map(words).join(" ").replace(/^[＝= ]+/, "");
+    return all("p[data-balance]", card).map(words).join(" ");
   }
 
   // What a reader must know before the answer: that a text is replaced, or a table held back or left out.
@@ -133,7 +133,7 @@
     points.text = isList || article.querySelector("[data-text][data-names]") ? "" : unquoted("[data-text]").join("\n");
     if (!card) return;
     var big = card.querySelector(".big"), own = linesOf(card, true);
-    var sides = all(".fat .head, [data-role=income], [data-role=expense]", card), source = card.querySelector(".btns a:not([href^='tel:'])");
+    var sides = all("[data-role=income], [data-role=expense]", card), source = card.querySelector(".btns a:not([href^='tel:'])");
     points.sentences = all("[data-sentence], .further li", card).map(words);
     points.told = points.sentences.concat(balanceOf(card));
     if (card.matches(".elected, .team")) points.sentences[0] = points.sentences[0].replace(/[：，]/g, "$&\n"); // an office to a line
