@@ -230,3 +230,10 @@ def test_a_row_contains_the_english_names_of_its_columns(county: CountyRecords):
 
     assert "income" in row
     assert "votes" not in row
+
+
+def test_entries_leave_out_the_totals_and_repr_shows_no_cell(tmp_path: Path):
+    table = open_county(counties.county_at(tmp_path)).table("finance_summary", "xi", "2025Q4")
+
+    assert [row["金额"] for row in table.entries()] == [4000, Decimal("12.50"), Decimal("712.50")]
+    assert repr(table) == f"<RecordTable {table.path}: 7 rows>"

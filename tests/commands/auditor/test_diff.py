@@ -174,6 +174,20 @@ def test_two_periods_of_a_ledger_are_compared_sum_by_sum(records: Records):
     assert run(records, "--periods", "1999-01", "1999-02").returncode == 2
 
 
+def test_two_periods_of_a_statement_are_compared_by_label_and_not_by_line_number(records: Records):
+    folder = records.root / VILLAGE / "finance_summary"
+    heading, *lines = (folder / "2025Q4.csv").read_text("utf-8").splitlines()
+    renumbered = "\n".join([heading, *(f"1{line}" for line in lines), ""])
+    (folder / "2026Q1.csv").write_text(renumbered.replace("利息,12.50", "利息,13.50"), "utf-8")
+    records.commit("2026-04-10", "一季度")
+
+    done = run(records, "--periods", "2025Q4", "2026Q1", f"{VILLAGE}/finance_summary")
+
+    assert "改动 1 行" in done.stdout
+    assert "13.50" in done.stdout
+    assert "办公费" not in done.stdout
+
+
 def test_the_driver_makes_git_diff_speak_of_rows_and_goes_without_a_trace(records: Records):
     before = (records.root / ".git/config").read_text(encoding="utf-8")
     assert run(records, "--install").returncode == 0

@@ -15,6 +15,7 @@ from hypothesis import strategies as st
 
 from generator.privacy.detectors import detect_personal_data
 from generator.privacy.detectors.check_digits import (
+    has_organisation,
     is_citizen_id,
     is_credit_code,
     is_foreign_permit,
@@ -58,6 +59,8 @@ def test_the_published_vectors_hold():
     assert is_citizen_id(STANDARD_ID)
     assert is_foreign_permit(STANDARD_PERMIT)
     assert is_credit_code(STANDARD_CREDIT_CODE)
+    assert has_organisation(STANDARD_CREDIT_CODE)
+    assert not has_organisation(STANDARD_CREDIT_CODE.replace("Y4", "Y5"))
     assert is_luhn("79927398713")
 
 

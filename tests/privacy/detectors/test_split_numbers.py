@@ -9,6 +9,7 @@ from itertools import accumulate, pairwise
 import pytest
 
 from generator.privacy.detectors.detect_personal_data import detect, detect_row
+from generator.privacy.detectors.joined_numbers import rejoined_lines
 from tests.support.privacy.generators import MAKERS
 
 
@@ -95,3 +96,11 @@ def test_a_residence_permit_cut_over_cells_is_found_in_all_of_them(kind: str):
     hits = detect_row([("备注", piece) for piece in cut(kind, (6, 8, 4))])
 
     assert [(index, hit.kind) for index, hit in hits] == [(index, "residence-permit") for index in range(3)]
+
+
+def test_a_mobile_number_that_wraps_in_a_narrow_cell_is_rejoined():
+    pieces = cut("mobile", (5, 5, 1))
+
+    lines = rejoined_lines("\n".join(["电话", "备注", "甲", *pieces]))
+
+    assert (4, "".join(pieces)) in lines

@@ -142,6 +142,7 @@ def test_a_register_gets_a_line_more_and_nothing_else_of_it_changes(
 
     assert updated == (None if after is None else after.encode())
     assert with_line(f"{HEADER}\n".encode("gb18030"), LINE, schema) is None
+    assert with_line(f"{HEADER},票据\n".encode(), LINE, schema) == f"{HEADER},票据\n{LINE},\n".encode()
 
 
 def test_a_way_that_leaves_the_records_by_a_link_leads_astray(tmp_path: Path):

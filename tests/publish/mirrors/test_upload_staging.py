@@ -7,12 +7,9 @@ from pathlib import Path
 from click.testing import CliRunner
 
 from generator.audit.build_step.county_audit import AUDIT_STEP
-from generator.commands.county.build import build
-from generator.core.config.county_config import load_config
+from generator.commands.county.build import _staging, build
 from generator.publish.builder.build_county import BuildPaths, run_build
 from generator.publish.mirrors.bucket_objects import STAGED
-from generator.publish.mirrors.upload_staging import StagingUploader
-from generator.publish.serving_rules import temporary_lists, temporary_pages_pattern
 from tests.support.cli import cunwu
 from tests.support.publish.buckets import Store
 from tests.support.sample import AS_OF, lean_sample, since_august
@@ -21,10 +18,9 @@ from tests.support.sample import AS_OF, lean_sample, since_august
 def test_a_worker_stages_no_list_and_a_publication_puts_its_files_in_place(tmp_path: Path, store: Store):
     root = since_august(lean_sample(tmp_path / "county", "subsidy"))
     run_build(root, BuildPaths.below(root), as_of=AS_OF, audit_step=AUDIT_STEP)
-    lists = temporary_pages_pattern(temporary_lists(load_config(root)))
     address = f"s3://{store.name}"
 
-    staged = StagingUploader(address, store.service, lists)(root / "site", "qingshi")
+    staged = _staging(root, address, store.service)(root / "site", "qingshi")
 
     waiting = store.contents()
     assert all(key.startswith(STAGED) for key in waiting)

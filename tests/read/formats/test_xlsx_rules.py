@@ -73,3 +73,9 @@ def test_other_rules_in_an_extension_are_ignored(style: str, kind: str):
     grid = grid_with_extension(extension_rule(style, "A1:B3", kind))
 
     assert grid.struck_by_rule == grid.red_by_rule == ()
+
+
+def test_a_zero_is_blank_in_a_sheet_that_hides_zeros():
+    grid = grid_of(xlsx([["甲", 0, 5]]), "<sheetView ", '<sheetView showZeros="0" ')
+
+    assert [cell.text for cell in grid.rows[0]] == ["甲", "", "5"]

@@ -34,9 +34,11 @@ from generator.render.parts.charts import bar_percent
 from generator.render.parts.number_text import (
     YUAN,
     amount,
+    exact_figure,
     in_unit,
     ledger_figure,
     money_text,
+    rounded_amount,
 )
 from generator.render.village.year.ledger_charts import in_yuan
 from generator.render.village.year.ledger_icons import icon_of
@@ -76,6 +78,19 @@ def yuan(value: Decimal) -> str:
 def share_of(value: Decimal, longest: Decimal) -> int:
     """Return the length of a bar in per cent; a negative amount has none."""
     return bar_percent(value, longest) if value > 0 else 0
+
+
+def side_rows(sums: MoneySums) -> tuple[BillRow, BillRow]:
+    """Return income and spending as two bars on one scale; a note has a large sum in everyday form."""
+
+    def side(name: str, value: Decimal, tone: str) -> BillRow:
+        notes = (rounded_amount(value),) if exact_figure(value) else ()
+        return BillRow(name, yuan(value), share_of(value, longest), tone, notes=notes)
+
+    income = sums.total("income")
+    expense = sums.total("expense")
+    longest = max(income, expense)
+    return side(sums.label("income"), income, "in"), side(sums.label("expense"), expense, "out")
 
 
 def entity_parts(summaries: Sequence[LedgerSummary]) -> tuple[EntityPart, ...]:

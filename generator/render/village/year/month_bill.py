@@ -31,6 +31,7 @@ from generator.render.village.year.bill_parts import (
     category_name,
     payment_row,
     previous_balance,
+    side_rows,
     yuan,
 )
 from generator.render.village.year.bill_rows import BillRows
@@ -142,6 +143,11 @@ class MonthBill:
         return tuple(
             payment_row(self._village_data, payment, largest[0].amount, payment.note) for payment in largest
         )
+
+    @cached_property
+    def sides(self) -> tuple[BillRow, BillRow]:
+        """Return the income and the spending."""
+        return side_rows(self.sums)
 
     @property
     def balance(self) -> str:
