@@ -25,7 +25,6 @@ from generator.importer.prove.given_figures import compare_given
 from generator.importer.prove.marked_cells import ask_about_marked_rows
 from generator.importer.prove.reading_doubts import judged_findings, note_proofs
 from generator.importer.prove.row_questions import RowQuestions
-from generator.importer.prove.skipped_periods import note_skipped_periods
 from generator.importer.prove.trial_balances import (
     proved_by_trials,
     with_opening_advice,
@@ -104,7 +103,6 @@ def import_tables(
     follow_corrections(report, run.stored_package, config, as_of, replaces=options.replaces)
     hold_refused_sheets(report, options)  # the step above may have held back more tables
 
-    note_skipped_periods(run)
     _add_party_files(run)
     report.confirmed = _confirmed_files(drafts, run)
     report.new_mappings = {

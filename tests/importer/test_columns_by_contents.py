@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from generator.core.values.column_mapping import ColumnMapping
 from tests.support.importer.columns import ASSETS, LAND, LIST, column, imported, rows_of, stops
 from tests.support.importer.making import text, xlsx
 from tests.support.importer.outcomes import put, reported_codes
@@ -12,17 +13,30 @@ from tests.support.importer.outcomes import put, reported_codes
 @pytest.mark.parametrize(
     "sheet",
     [
-        "姓名,补贴金额,补发,合计;田某甲,500,50,550;李某乙,330,0,330",
         "姓名,补贴金额,中央资金,省级资金;田某甲,550,500,50;李某乙,330,300,30",
-        "姓名,面积,标准,应发金额,扣款,实发金额;田某甲,6,100,600,50,550;李某乙,3.3,100,330,,330",
-        "业主,存栏,标准,到手;冯满仓,5,110,550;董小军,3,110,330",
+        "姓名,中央资金,省级资金,合计;田某甲,500,50,550;李某乙,300,30,330",
     ],
 )
-def test_the_amount_of_a_list_is_what_its_arithmetic_says_was_paid(sheet: str):
+def test_the_parts_of_an_amount_are_left_out_as_in_a_commit(sheet: str):
     report = imported(LIST, sheet)
 
     assert stops(report) == []
     assert column(report, "金额") == ["550.00", "330.00"]
+
+
+@pytest.mark.parametrize(
+    ("sheet", "paid"),
+    [
+        ("姓名,补贴金额,补发,合计;田某甲,500,50,550;李某乙,330,0,330", "合计"),
+        ("姓名,面积,标准,应发金额,扣款,实发金额;田某甲,6,100,600,50,550;李某乙,3.3,100,330,,330", "实发金额"),
+        ("姓名,合计,护理补贴,面积,标准,金额;田某甲,550,50,5,100,500;李某乙,330,30,3,100,300", "合计"),
+    ],
+)
+def test_the_clerk_says_which_of_several_sums_was_paid(sheet: str, paid: str):
+    answered = imported(LIST, sheet, **{paid: "金额"})
+
+    assert stops(imported(LIST, sheet)) != []
+    assert (stops(answered), column(answered, "金额")) == ([], ["550.00", "330.00"])
 
 
 @pytest.mark.parametrize(
@@ -41,7 +55,7 @@ def test_figures_that_no_arithmetic_explains_make_one_question(sheet: str, asked
 def test_a_heading_that_may_be_a_name_is_answered_by_its_letter():
     sheet = "帮手,业主,金额;曹春花,冯满仓,550;袁保田,董小军,330"
 
-    assert stops(imported(LIST, sheet)) == ["A2:sheet-heading-unknown"]
+    assert stops(imported(LIST, sheet)) == ["A2:sheet-heading-unknown", "B2:sheet-heading-unknown"]
     assert column(imported(LIST, sheet, (), B列="户主"), "户主") == ["冯满仓", "董小军"]
 
 
@@ -71,10 +85,9 @@ def test_the_area_of_a_list_is_the_one_that_was_paid_for():
     assert (stops(report), column(report, "数量")) == ([], ["5.5", "3"])
 
 
-def test_a_plain_value_prevails_over_a_spelling_but_not_over_another_value():
+def test_two_columns_of_a_field_s_values_are_asked_about():
     heading = "名称,原值,使用状况,使用方式"
 
-    assert column(imported(ASSETS, f"{heading};烘干房,9000,正常使用,出租"), "使用状况") == ["出租"]
     assert stops(imported(ASSETS, f"{heading};烘干房,9000,闲置,出租")) == ["D2:sheet-heading-twice"]
 
 
@@ -84,10 +97,10 @@ def test_a_column_of_a_fields_values_is_that_field_whatever_its_heading():
     assert column(report, "使用状况") == ["出租", "闲置"]
 
 
-def test_a_column_of_units_counts_for_the_amounts_of_its_row():
+def test_a_column_that_counts_some_rows_in_another_unit_stops_the_import():
     report = imported(ASSETS, "名称,原值,币值;烘干房,18.5,万元;电脑,4200,元")
 
-    assert column(report, "原值") == ["185000.00", "4200.00"]
+    assert stops(report) == ["C3:sheet-units-differ"]
 
 
 def test_names_of_villages_send_each_row_to_its_village():
@@ -133,7 +146,7 @@ def test_a_heading_of_three_rows_is_read_with_or_without_its_merges(is_merged: b
     merges = ["A2:A4", "B2:B4", "C2:C4", "D2:F2", "D3:D4", "E3:F3", "G3:G4", "H2:H4"]
     file = ("表.xlsx", xlsx([title, *rows], merges=merges)) if is_merged else ("表.csv", text([title, *rows]))
 
-    report = put(file)
+    report = put(file, confirmed=ColumnMapping({"总面积(亩)": "面积"}))
 
     assert (stops(report), column(report, "面积")) == ([], ["820", "400"])
 

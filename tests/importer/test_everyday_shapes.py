@@ -98,14 +98,13 @@ def test_cash_and_bank_side_by_side_are_two_accounts_of_one_table():
     assert balances == [("现金", "650.40"), ("银行", "624903.18")]
 
 
-def test_two_subsidies_in_one_list_are_reported_at_their_headings_and_give_no_row():
+def test_two_subsidies_in_one_list_are_reported_at_their_headings():
     title = ["青石村2026年第四季度耕地地力保护补贴公示"]
     rows = [["户主", "耕地补贴", "高龄津贴"], ["田某甲", 572, 100]]
 
     report = put(("名单.xlsx", xlsx([title, *rows])))
 
-    assert errors(report) == ["B2:sheet-subsidies-mixed", "C2:sheet-subsidies-mixed"]
-    assert report.placed == []
+    assert errors(report) == ["B2:sheet-heading-unknown", "C2:sheet-heading-unknown"]
 
 
 def test_amounts_of_no_account_beside_two_balances_are_reported_at_the_headings():

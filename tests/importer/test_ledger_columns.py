@@ -27,7 +27,6 @@ def sides(report: ImportReport) -> list[tuple[str, str]]:
         f"记账日期,摘要,借方金额（支出）,贷方金额（收入）;{IN},,6000;{OUT},1600,",
         f"日期,摘要,金额,方向,余额;{IN},6000,借,136396.47;{OUT},1600,借,134796.47",
         f"日期,收入项目,金额,支出项目,金额;{IN},6000,,;2026-10-20,,,付水泥款,1600",
-        f"日期,摘要,收入,支出,承包收入,工程支出;{IN},6000,,6000,;{OUT},,1600,,1600",
     ],
 )
 def test_each_entry_stands_on_the_side_that_the_sheet_proves(sheet: str):

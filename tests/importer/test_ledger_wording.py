@@ -54,11 +54,10 @@ def test_two_deposits_of_cash_pair_with_their_sum_at_the_bank():
     assert lines(report, "sheet-transfer-alone") == []
 
 
-def test_columns_of_categories_that_take_turns_are_one_side_once_the_clerk_says_so():
+def test_two_columns_that_are_both_mapped_to_one_side_stop_the_import():
     head = (BOOK, "日期|摘要|承包|办公费|保洁费", "10-05|鱼塘|600||", "10-08|纸张||80|")
     mapping = ColumnMapping({"承包": "收入", "办公费": "支出", "保洁费": "支出"})
 
     report = sheet(*head, "10-12|十月份|||360", "|合计|600|80|360", confirmed=mapping)
 
-    assert column(report, "支出") == ["", "80.00", "360.00"]
-    assert lines(sheet(*head, "10-12|十月份||20|360", confirmed=mapping), "sheet-heading-twice")
+    assert lines(report, "sheet-heading-twice")

@@ -54,15 +54,10 @@ def test_a_sound_amount_is_not_asked_about(title: str, sheet: str, name: str):
     assert (stops(report), column(report, name)) == ([], ["900.00"])
 
 
-def test_an_area_is_converted_from_the_unit_that_the_sheet_states():
+def test_an_area_in_another_unit_stops_the_import():
     report = imported(RESOURCES, "名称,类型,面积,单位;晒场,建设用地,1000,㎡")
 
-    assert (stops(report), column(report, "面积")) == ([], ["1.5"])
-    assert "sheet-unit-applied" in [finding.finding.code for _file, finding in report.read_back()]
-
-
-def test_an_area_that_does_not_convert_exactly_stops():
-    assert stops(imported(RESOURCES, "单位：平方米;名称,类型,面积;晒场,建设用地,333")) == ["C3:sheet-unit"]
+    assert stops(report) == ["C2:sheet-unit"]
 
 
 def test_a_repaid_debt_is_asked_about_until_it_is_taken_off():
@@ -123,7 +118,7 @@ def test_a_ledgers_remark_stops_only_an_entry_that_was_not_paid(remark: str, ask
 def test_the_sums_of_groups_are_not_taken_for_groups():
     report = imported(LAND, "户主,金额,所在组合计;田某甲,300,800;李某乙,500,;王某丙,400,400")
 
-    assert (stops(report), column(report, "组")) == ([], ["", "", ""])
+    assert (stops(report), column(report, "组")) == (["C2:sheet-column-matters"], ["", "", ""])
 
 
 @pytest.mark.parametrize(("day", "asked"), [("2026-06-20", ["C4:sheet-period-conflict"]), ("2027-01-04", [])])

@@ -104,12 +104,12 @@ def test_a_published_ledger_with_a_late_opening_stays_on_the_site(county: SmallC
     assert "shown-error" in [finding.code for finding in ledger.findings]
 
 
-def test_an_import_that_skips_a_month_warns_and_writes(county: SmallCounty):
+def test_an_import_that_skips_a_month_is_written(county: SmallCounty):
     county.put("finance/2026-09.csv", (HEAD + OPENING).replace("-11-", "-09-"))
 
     report = imported(county, {"2026-11.csv": HEAD + OPENING + ENTRIES}, writes=True)
 
-    assert printed(report) == ["sheet-period-skipped"]
+    assert printed(report) == []
     assert report.placed[0].target.path.is_file()
 
 

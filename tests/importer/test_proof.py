@@ -6,6 +6,7 @@ from decimal import Decimal
 
 import pytest
 
+from generator.core.values.column_mapping import ColumnMapping
 from generator.importer.account.cell_dispositions import (
     Disposition,
     classify_cells,
@@ -182,7 +183,9 @@ def test_a_list_must_have_the_households_and_the_sum_that_it_states():
 def test_a_wrong_total_of_a_column_that_is_not_imported_stops_the_import():
     rows = ("田某甲|300|0|300", "李某乙|500|50|450", "合计|850|50|750")
 
-    assert errors(sheet(LIST, "姓名|应发金额|扣款|实发金额", *rows)) == ["B5:sheet-total"]
+    paid = ColumnMapping({"实发金额": "金额"})
+
+    assert errors(sheet(LIST, "姓名|应发金额|扣款|实发金额", *rows, confirmed=paid)) == ["B5:sheet-total"]
 
 
 def test_a_column_without_a_unit_beside_one_in_ten_thousands_is_asked_about():

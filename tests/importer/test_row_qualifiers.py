@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from decimal import Decimal
-
 import pytest
 
 from generator.core.values.column_mapping import ColumnMapping
@@ -23,12 +21,12 @@ def test_assets_of_several_owners_are_asked_about():
     assert "sheet-column-matters" in codes(report)
 
 
-def test_an_area_in_mu_and_fen_is_read():
+def test_an_area_in_mu_and_fen_is_not_read_as_mu():
     heading = "序号|资源名称|类型|坐落|面积（亩）|经营方式"
 
     report = sheet("石桥村村集体2023年资源登记簿", heading, "1|大鱼塘|水面|二组|12亩5分|发包")
 
-    assert list(map(Decimal, column(report, "面积"))) == [Decimal("12.5")]
+    assert [error.partition(":")[0] for error in errors(report)] == ["E3"]
 
 
 def test_a_month_s_end_from_which_the_next_balance_follows_is_the_opening():

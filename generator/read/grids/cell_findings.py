@@ -159,7 +159,7 @@ def without_answered(findings: Sequence[tuple[str, CellFinding]]) -> list[tuple[
     """Return an import's findings, each with its file, except the errors that a proposal answers."""
     answered = {(file, error) for file, finding in findings for error in finding.answers}
     # How the sheets fit together cannot be judged until all are accepted.
-    premature = ("sheet-period-skipped", "sheet-period-waiting", "sheet-account-twice") if answered else ()
+    premature = ("sheet-period-waiting", "sheet-account-twice") if answered else ()
     return [
         (file, finding)
         for file, finding in findings

@@ -202,13 +202,6 @@ HEADINGS: dict[str, Wording] = {
         in_sheet=N_("Keep only one of the columns, or change each heading to the correct column name"),
         example="表.xlsx 第 2 行 | column=结余 | headings=J 结余、L 余额 | heading=余额 | typed=余额",
     ),
-    "sheet-subsidies-mixed": Wording(
-        N_("This list has two or more subsidies in separate columns"),
-        N_(
-            "Each subsidy needs its own list. Put each one on a separate worksheet, with the subsidy's name in the title, and rename this column “amount”"
-        ),
-        example="表.xlsx 第 2 行",
-    ),
     "sheet-column-missing": Wording(
         N_("The column “{column}” is missing"),
         N_(

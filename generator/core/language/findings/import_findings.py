@@ -186,14 +186,6 @@ BOOKS: dict[str, Wording] = {
         ),
         example="11月.xlsx | period=2026年第四季度 | stated=「11月」",
     ),
-    "sheet-period-skipped": Wording(
-        N_("There is no ledger for {period} yet, so this one does not continue the previous ledger"),
-        N_(
-            "Submit the ledger for {period} too, or register “Nothing this period” if there were no transactions"
-        ),
-        CONDUCT,
-        example="账.xlsx | period=2026年2月",
-    ),
     "sheet-period-waiting": Wording(
         N_("The ledger for {period} in this import was not written, and this one continues its balance"),
         N_("Resolve what is reported about {period}, then import both again"),

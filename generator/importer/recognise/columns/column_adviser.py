@@ -16,8 +16,6 @@ from generator.importer.recognise.columns.dropped_columns import check_dropped_c
 from generator.importer.recognise.columns.guessed_columns import (
     take_guesses,
     take_monthly_sum,
-    take_names,
-    take_product,
 )
 from generator.importer.recognise.columns.other_columns import compare_sums_in_words, village_column
 from generator.importer.recognise.columns.rate_columns import (
@@ -28,7 +26,6 @@ from generator.importer.recognise.columns.rate_columns import (
 )
 from generator.importer.recognise.columns.rival_columns import settle_rivals
 from generator.importer.recognise.filling.list_groups import read_groups_in_addresses
-from generator.importer.recognise.layouts.category_columns import join_category_columns
 from generator.importer.recognise.meanings.payment_states import (
     ask_if_proposed,
     report_states,
@@ -36,6 +33,7 @@ from generator.importer.recognise.meanings.payment_states import (
 from generator.importer.recognise.meanings.remark_meanings import report_remarks
 from generator.importer.recognise.row_batches import RowBatches
 from generator.read.formats.cells.header_names import is_serial
+from generator.read.grids.columns.amount_parts import leave_parts_of_amount
 from generator.read.grids.columns.column_plan import BlockDraft, ColumnPlan
 from generator.read.grids.columns.supplements import add_paid_supplement
 
@@ -48,16 +46,14 @@ class ColumnAdviser:
     batches: RowBatches | None = None
 
     def choose(self, draft: BlockDraft) -> Collection[int]:
-        """Choose among rivals, take guesses, and convert areas."""
+        """Choose among rivals, take guesses, and read the units of areas."""
         if self.batches is not None:
             _leave_batch_columns(draft, self.batches)
         place_rates(draft)
-        join_category_columns(draft)
         settle_rivals(draft)
-        take_product(draft)
+        leave_parts_of_amount(draft)
         take_monthly_sum(draft)
         take_guesses(draft)
-        take_names(draft)
         settle_worded_rates(draft)
         place_rates(draft)  # a guess may be a rate too
         place_monthly_sum(draft)

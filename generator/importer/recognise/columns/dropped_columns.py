@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Mapping
 from decimal import Decimal
-from itertools import combinations, pairwise
+from itertools import combinations
 
 from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
@@ -37,7 +37,7 @@ from generator.read.formats.cells.title_dates import find_dates
 from generator.read.formats.cells.units import MEASURES, measure_in, money_factor
 from generator.read.formats.money.currencies import is_foreign_currency
 from generator.read.grids.columns.bank_exports import is_bank_export
-from generator.read.grids.columns.column_contents import Figures, is_product
+from generator.read.grids.columns.column_contents import is_product
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.heading_hints import (
     ADDED,
@@ -82,8 +82,6 @@ def check_dropped_columns(draft: BlockDraft) -> None:
         may_be_field = not (is_unpublished or _is_count(draft, label) or _names_party(draft, label))
         if report_states(draft, label) or is_all_done(draft, label):
             draft.leave(label, _("a status, for which the site has no column"))
-        elif vocabulary.sides and _is_breakdown(draft, label):
-            draft.leave(label, _("checked in every row: it is a part of the income or expense"))
         elif may_be_field and may_be_missing(draft, label):
             draft.ask_for_field(label)
         elif content := _significant_content(draft, label):
@@ -272,13 +270,6 @@ def _is_unreconciled_money(draft: BlockDraft, label: HeadingLabel) -> bool:
     return True
 
 
-def _is_sum_of_group(draft: BlockDraft, label: HeadingLabel, amounts: Figures) -> bool:
-    """Return whether each figure of a column is the sum of the amounts from its row to the next figure."""
-    figures = draft.cells.figures(label)
-    spans = pairwise([*sorted(figures), len(draft.grid.rows)])
-    return all(sum(amounts.get(row, 0) for row in range(*span)) == figures[span[0]] for span in spans)
-
-
 def _has_other_days(draft: BlockDraft, label: HeadingLabel) -> bool:
     """Return whether a list's days of payment lie further apart than one round of payment takes."""
     if draft.span is None or not DAY_OF_PAYING.fullmatch(label.lower.strip()):
@@ -351,7 +342,7 @@ def _may_change_amount(
 ) -> bool:
     """Return whether an unmapped money column of a list suggests that ``amount`` is not what was paid."""
     cells = draft.cells
-    if OWN_COST.search(label.text) or (TOTAL.search(label.text) and _is_sum_of_group(draft, label, amounts)):
+    if OWN_COST.search(label.text):
         return False
     if PAID.search(amount.lower) or any(
         located.finding.code == "sheet-heading-twice" for located in draft.plan.findings
@@ -366,33 +357,15 @@ def _may_change_amount(
         if heading
     ]
     if len(factors) == 2 and is_product(amounts, factors):
-        return is_change or label.column > amount.column
+        return is_change or label.column > amount.column or bool(TOTAL.search(label.lower))
     # The column is only a rate if multiplying it by another column gives the amount.
     counts = [cells.figures(heading) for heading in draft.labels if heading not in (label, amount)]
     return is_change or not any(is_product(amounts, [cells.figures(label), count]) for count in counts)
 
 
-def _is_breakdown(draft: BlockDraft, label: HeadingLabel) -> bool:
-    """Return whether a column is one of the parts that add up to a ledger's income or expense."""
-    money = [heading for role in ("income", "expense") if (heading := draft.in_role(role))]
-    if len(money) < 2 or not draft.cells.figures(label):
-        return False
-    parts = [
-        heading
-        for heading in draft.labels
-        if heading not in money and not draft.vocabulary.field_of(heading.upper, heading.lower)
-    ]
-    return any(
-        label in signs and min(signs.values()) > 0
-        for heading in money
-        for signs in sums_to(heading, parts, draft.cells)
-    )
-
-
 def read_unit_column(draft: BlockDraft, label: HeadingLabel) -> None:
-    """Write a row's unit of money beside its amounts; report a unit that no field counts in."""
-    texts = draft.cells.texts(label)
-    units = set(texts.values())
+    """Report a column of units if the figures beside it must be in another unit."""
+    units = set(draft.cells.texts(label).values())
     numeric = [column for column in draft.columns if column.field.is_numeric and column.field.unit]
     money = [column for column in numeric if column.field.unit == "元"]
     is_of_money = label.text.endswith("单位") and any(map(money_factor, units))
@@ -404,7 +377,6 @@ def read_unit_column(draft: BlockDraft, label: HeadingLabel) -> None:
         draft.ask("sheet-unit", label, unit=foreign, column=money[0].field.name, expected="元")
     elif money and units and all(money_factor(unit) for unit in units):
         draft.leave(label, _("the unit of each row's amounts"))
-        _append_units(draft, texts, [column.index for column in money if column.factor is None])
     elif units and all(measure_in(f"1{unit}") in MEASURES for unit in units):
         # Only the figure beside the unit is counted in it.
         for column in numeric:
@@ -414,16 +386,6 @@ def read_unit_column(draft: BlockDraft, label: HeadingLabel) -> None:
                     "sheet-unit", label, unit=other[0], column=column.field.name, expected=column.field.unit
                 )
                 return
-
-
-def _append_units(draft: BlockDraft, units: Mapping[int, str], columns: list[int]) -> None:
-    """Append each row's unit to its bare numbers in ``columns``, so that 3 becomes 3万元 (30,000 yuan)."""
-    for row, unit in units.items():
-        for column in columns:
-            cell = draft.grid.rows[row][column]
-            text = cell.text.strip() if cell.number is None else f"{cell.number:f}"
-            if text[-1:].isdigit():
-                draft.plan.cells[row, column] = text_cell(text + unit)
 
 
 def may_be_missing(draft: BlockDraft, label: HeadingLabel) -> bool:

@@ -5,21 +5,11 @@
 
 from __future__ import annotations
 
-from itertools import permutations
-
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
-from generator.core.values.surnames import SURNAMES
-from generator.importer.recognise.columns.column_sums import (
-    is_in_ratio,
-    product_of,
-    sums_of,
-)
-from generator.privacy.detectors.person_names import is_person
 from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
 from generator.read.formats.cells.units import split_scale
 from generator.read.formats.money.currencies import split_at_currencies
-from generator.read.grids.columns.column_contents import is_product
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.heading_hints import (
     DEDUCTED,
@@ -27,7 +17,6 @@ from generator.read.grids.columns.heading_hints import (
     OWN_COST,
     counts_things,
     is_money_column,
-    names_money,
 )
 from generator.read.grids.columns.payment_units import is_monthly_sum
 from generator.read.grids.heading.header_rows import HeadingLabel
@@ -44,12 +33,6 @@ _BENEFIT = lazy_regex(
     "[补贴]|[合小]计|[救资]助|奖|发|保障|低保|供养|[领兑拨赔]|分[红配]|工资|抚恤|慰问|享受|[打付]款|到[账帐户]|实"
     "|(?i:(?<!un)paid|subsidy|grant|allowance|received)"
 )
-# A short Chinese name, or a masked one such as 张某, that does not end like a place.
-_NAME = lazy_regex(rf"(?:[{SURNAMES}]\D{{1,2}}|\D+[某*·]\D*)(?<![组队村屯寨庄])")
-_PERSON = lazy_regex("(?:[人户主者农民员方手]|[姓户]名|名字|主体|对象|(?i:name|[^b]er|ee|ant))$")
-# The headings of who collected the money, and of somebody who acts for the recipient.
-_PAYEE = ("收款", "领款")
-_PROXY = ("代", "监护", "联系")
 _COUNT = lazy_regex("面积|人口|[亩数量]")
 _MAX_GROUP_NUMBER = 99
 
@@ -70,9 +53,7 @@ def take_guesses(draft: BlockDraft) -> None:
     for label, column in sorted(likely.items(), key=lambda pair: pair[1].role != "amount"):
         is_sole = sum(other is column for other in likely.values()) == 1
         is_unpaid = column.role == "amount" and draft.is_of_payments and not _is_paid_out(label, column)
-        if column.is_numeric and not is_unpaid and _fits_arithmetic(draft, label, column):
-            should_map = not draft.labels_of(column.name)
-        elif column.role == "quantity" and draft.is_of_payments and draft.in_role("amount"):
+        if column.role == "quantity" and draft.is_of_payments and draft.in_role("amount"):
             # With a rate, the item's product checks the quantity. Without one, no amount depends on it.
             should_map = is_sole and (
                 bool(draft.in_role("standard")) or _is_unambiguous(draft, label, column)
@@ -86,38 +67,6 @@ def take_guesses(draft: BlockDraft) -> None:
             draft.take(label, column)
 
 
-def take_product(draft: BlockDraft) -> None:
-    """Map a list's unknown headings, if in just one way quantity times rate is the amount of every row."""
-    known = {role: draft.in_role(role) for role in ("quantity", "standard", "amount")}
-    missing = [role for role, label in known.items() if label is None]
-    cells = draft.cells
-    free = [label for label in draft.unplaced if cells.figures(label)]
-    free = [
-        label
-        for label in free
-        if not any(words.search(label.text) for words in (OTHER_TIME, OWN_COST, DEDUCTED))
-    ]
-    if not draft.is_of_payments or not product_of(draft):
-        return
-    schema = draft.vocabulary.schema
-    ways = []
-    for chosen in permutations(free, len(missing)):
-        way = dict(zip(missing, chosen, strict=True))
-        quantity, rate, amount = (label or way[role] for role, label in known.items())
-        counts, rates, amounts = map(cells.figures, (quantity, rate, amount))
-        # A product does not show which factor is the rate, or whether it is a purchase or a payment.
-        is_rate = bool(_PARTIAL_OR_RATE.search(rate.text)) or names_money(rate)
-        signs = (is_rate, counts_things(quantity), len(set(rates.values())) == 1)
-        is_paid = known["amount"] or _BENEFIT.search(amount.text) or not names_money(amount)
-        if is_paid and not names_money(quantity) and is_product(amounts, [counts, rates]):
-            ways.append((signs, way))
-    best = [way for signs, way in ways if all(signs >= other for other, _way in ways)]
-    if len(best) != 1:
-        return
-    for role, label in best[0].items():
-        draft.take(label, schema.field_named(str(schema.name_of(role))))
-
-
 def take_monthly_sum(draft: BlockDraft) -> None:
     """Map a list's one monthly benefit as its rate, if no column is the rate or the amount."""
     name = draft.vocabulary.schema.name_of("standard")
@@ -128,32 +77,6 @@ def take_monthly_sum(draft: BlockDraft) -> None:
     if len(monthly) != 1 or any(words.search(monthly[0].text) for words in (OTHER_TIME, OWN_COST, DEDUCTED)):
         return
     draft.take(monthly[0], draft.vocabulary.schema.field_named(name))
-
-
-def take_names(draft: BlockDraft) -> None:
-    """Map the column that is most like the persons whom a list lacks; ask among equals."""
-    name = draft.vocabulary.schema.name_of("person")
-    if not name or not draft.is_of_payments or draft.labels_of(name):
-        return
-    signs = {label: _signs_of_names(draft, label) for label in draft.unplaced}
-    best = [label for label in signs if any(signs[label]) and signs[label] == max(signs.values())]
-    if len(best) == 1:
-        draft.take(best[0], draft.vocabulary.schema.field_named(name))
-    elif best:
-        draft.supplied.add(name)
-        draft.ask_for_field(best[0])
-
-
-def _signs_of_names(draft: BlockDraft, label: HeadingLabel) -> tuple[bool, ...]:
-    """Return whether most cells are surely names, the heading's head is a person, and most may be names."""
-    texts = set(draft.cells.texts(label).values())
-    half = len(draft.cells.entries) / 2
-    is_signer = draft.vocabulary.is_unshown(label.upper, label.lower) and not label.text.startswith(_PAYEE)
-    if is_signer or label.text.startswith(_PROXY) or draft.cells.figures(label) or len(texts) <= half:
-        return ()
-    is_sure = sum(bool(_NAME.fullmatch(text)) for text in texts) > half
-    is_headed = bool(_PERSON.search(without_brackets(label.text)[0]))
-    return is_sure, is_headed, is_sure or sum(map(is_person, texts)) > half
 
 
 def _likely(draft: BlockDraft, label: HeadingLabel, unmapped: set[str]) -> Field | None:
@@ -220,27 +143,6 @@ def _is_paid_out(label: HeadingLabel, column: Field) -> bool:
     return bool(
         _FILLER_WORDS.fullmatch(_extra_words(label, column).strip("/万千元")) or _BENEFIT.search(label.text)
     )
-
-
-def _fits_arithmetic(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:
-    """Return whether one of the item's sums or its product holds with this column, or it has one rate."""
-    names = (mapped.field.name for mapped in draft.columns if mapped.field.is_numeric)
-    figures = {name: draft.cells.figures(draft.labels_of(name)[0]) for name in names}
-    figures[column.name] = draft.cells.figures(label)
-    for rule in sums_of(draft):
-        signs = rule.signs
-        terms = [(sign, figures[name]) for name, sign in signs.items() if name in figures]
-        residuals = (
-            sum(sign * figures.get(row, 0) for sign, figures in terms) for row in draft.cells.entries
-        )
-        if column.name in signs and not any(residuals):
-            return True
-    product = product_of(draft)
-    if not product or column.name not in (*product.of, product.is_):
-        return False
-    if all(name in figures for name in (*product.of, product.is_)):
-        return is_product(figures[product.is_], [figures[name] for name in product.of])
-    return column.role == "quantity" and is_in_ratio(figures.get(product.is_, {}), figures[column.name])
 
 
 def _is_unambiguous(draft: BlockDraft, label: HeadingLabel, column: Field) -> bool:

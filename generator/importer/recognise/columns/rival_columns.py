@@ -23,14 +23,7 @@ from generator.read.formats.cells.normalise_label import without_brackets
 from generator.read.grids.columns.column_contents import is_product, take_turns
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.heading_hints import (
-    ADDED,
-    DEDUCTED,
-    DUE,
     OTHER_TIME,
-    OWN_COST,
-    PAID,
-    PART,
-    TOTAL,
     counts_things,
     is_money_column,
 )
@@ -39,10 +32,6 @@ from generator.read.grids.heading.header_rows import HeadingLabel
 # A bank's own summary says how the money went, and the remark beside it what for.
 _WAY_OF_PAYING = lazy_regex(
     "(?:网银|跨行|行内|超网|电子|手机)?(?:转[存支账入出]|汇[入出款兑]|[来往]账|现[存支]|代[发付扣收])"
-)
-# The heading of a total or of a subsidy, such as 合计 or 补贴金额.
-_SUM_PAID = lazy_regex(
-    r"(?:.*[合小总共]计|总[金]?额|总数|.*(?:[补津]贴|补[助偿]|奖补|发放).*)(?:金额)?(?:\(.*\))?"
 )
 # Removing these endings leaves what a column is about: 水稻面积 and 水稻补贴 both give 水稻 (rice).
 _MEASURED = lazy_regex("(?:种植|补贴|补助|面积|亩数|数量|标准|金额|资金)+$")
@@ -130,140 +119,37 @@ def _ask(draft: BlockDraft, column: Field, matches: Sequence[HeadingLabel]) -> N
 
 
 def _choose_number_column(draft: BlockDraft, column: Field, matches: list[HeadingLabel]) -> None:
-    cells, vocabulary = draft.cells, draft.vocabulary
-    if len(matches) == 1 and vocabulary.is_confirmed(matches[0].upper, matches[0].lower):
+    if len(matches) == 1 and draft.vocabulary.is_confirmed(matches[0].upper, matches[0].lower):
         return
-    allow_unmapped = column.role in ("amount", "quantity") and draft.is_of_payments
-    if len(matches) < 2 and not (allow_unmapped and draft.unplaced):
-        return
-    others = [label for label in draft.unplaced if cells.figures(label) and not OTHER_TIME.search(label.text)]
-    amount = draft.in_role("amount")
-    amounts = cells.figures(amount) if amount else {}
-    money = [label for label in others if is_money_column(label, cells, amounts)]
-    paid_out = [label for label in money if not OWN_COST.search(label.text)]
-    if column.role == "quantity":
-        winner = _by_product(draft, column, matches, [label for label in others if label not in money])
-    else:
-        winner = _by_sum(
-            draft, matches, paid_out if allow_unmapped else others, allow_unmapped=allow_unmapped
-        )
-    if winner is None and matches and are_twins(draft, matches):
+    is_open = len(matches) > 1 or (draft.is_of_payments and bool(draft.unplaced))
+    winner = _paid_quantity(draft, column, matches) if is_open and column.role == "quantity" else None
+    if winner is None and len(matches) > 1 and are_twins(draft, matches):
         winner = matches[0]
-    if winner is None and len(matches) > 1 and column.role != "quantity":
-        winner = _by_product(draft, column, matches, ())
     if winner is not None:
         _keep(draft, column, winner, matches)
     elif len(matches) > 1:
         _ask(draft, column, matches)
 
 
-def _by_sum(
-    draft: BlockDraft,
-    matches: Sequence[HeadingLabel],
-    others: Sequence[HeadingLabel],
-    *,
-    allow_unmapped: bool,
-) -> HeadingLabel | None:
-    """Return the column that is worked out from the others: what was paid, or the total of parts.
-
-    应发 ＝ 扣款 ＋ 实发 holds as well as 合计 ＝ 甲 ＋ 乙, so the words must say which way a sum runs. With
-    ``allow_unmapped`` the column may be one of ``others``, whose headings name no field.
-    """
-    cells = draft.cells
-    terms = [*matches, *others]
-    candidates = [
-        label for label in (terms if allow_unmapped else matches) if not DEDUCTED.search(label.lower)
-    ]
-    for label in sorted(candidates, key=lambda label: (not PAID.search(label.lower), -label.column)):
-        for signs in sums_to(label, terms, cells):
-            less = [term for term, sign in signs.items() if sign < 0]
-            rivals = [claim for claim in matches if claim != label]
-            if len(signs) == 1 and (label not in matches or not TOTAL.search(label.lower)):
-                continue
-            if not less:
-                is_result = _is_total(draft, label, list(signs), rivals)
-            else:
-                is_net = PAID.search(label.lower) or all(DEDUCTED.search(term.lower) for term in less)
-                is_result = bool(is_net) and not any(PAID.search(rival.lower) for rival in rivals)
-            if is_result:
-                _ignore_terms(draft, label, list(signs))
-                return label
-    return None
-
-
-def _is_total(
-    draft: BlockDraft, label: HeadingLabel, parts: Sequence[HeadingLabel], rivals: Sequence[HeadingLabel]
-) -> bool:
-    """Return whether a sum of ``parts`` is the figure that counts, and none of the ``rivals`` is."""
-    if _cannot_be_total(draft, label, parts, rivals):
-        return False
-    is_paid_now = PAID.search(label.lower) is not None
-    is_named = draft.vocabulary.field_of(label.upper, label.lower) is not None
-    if draft.is_of_payments and not (is_named or is_paid_now or _SUM_PAID.fullmatch(label.lower)):
-        return False  # of a 总费用 (total cost), perhaps only one part was paid out
-    if is_paid_now:
-        return True
-    if TOTAL.search(label.lower):
-        if is_named or not rivals:
-            return True
-        # A total replaces a column headed as the amount only if its other terms were clearly paid too.
-        return all(part in rivals or ADDED.search(part.lower) or PART.search(part.lower) for part in parts)
-    # A computed column is right of its terms; one left of them may be the amount due, not the amount paid.
-    is_last = all(part.column < label.column for part in parts)
-    are_parts = all(part.upper or PART.search(part.lower) for part in parts)
-    is_only_sum = are_parts and not rivals and not DUE.search(label.lower)
-    return is_named and (is_last or is_only_sum)
-
-
-def _cannot_be_total(
-    draft: BlockDraft, label: HeadingLabel, parts: Sequence[HeadingLabel], rivals: Sequence[HeadingLabel]
-) -> bool:
-    """Return whether the other columns show that a sum is not the amount paid in this period."""
-    if any(PAID.search(other.lower) or DEDUCTED.search(other.lower) for other in (*parts, *rivals)):
-        return True
-    is_paid_now = PAID.search(label.lower) is not None
-    of_other_periods = (draft.is_of_other_period(part) and not ADDED.search(part.text) for part in parts)
-    if not is_paid_now and any(of_other_periods):
-        return True  # for example, the third plus the fourth quarter in the list of one quarter
-    whole = draft.cells.figures(label)
-    return any(
-        figure > whole.get(row, 0) for rival in rivals for row, figure in draft.cells.figures(rival).items()
-    )
-
-
-def _ignore_terms(draft: BlockDraft, result: HeadingLabel, terms: Sequence[HeadingLabel]) -> None:
-    why = _("checked in every row: it is counted in column {letters}").format(
-        letters=column_name(result.column)
-    )
-    for label in terms:
-        if label in draft.unplaced:
-            draft.leave(label, why)
-
-
-def _by_product(
-    draft: BlockDraft, column: Field, matches: Sequence[HeadingLabel], others: Sequence[HeadingLabel]
-) -> HeadingLabel | None:
-    """Return the column with which the item's product holds, or which has one rate in all rows."""
+def _paid_quantity(draft: BlockDraft, column: Field, matches: Sequence[HeadingLabel]) -> HeadingLabel | None:
+    """Return the quantity with which the item's product holds, or which has one rate in all rows."""
     product = product_of(draft)
-    if not product or column.name not in (*product.of, product.is_) or not matches:
+    if not product or column.name not in product.of or not matches or not draft.labels_of(product.is_):
         return None
     cells = draft.cells
+    amounts = cells.figures(draft.labels_of(product.is_)[0])
+    rates = [
+        cells.figures(label)
+        for name in product.of
+        if name != column.name
+        for label in draft.labels_of(name)[:1]
+    ]
+    others = [label for label in draft.unplaced if cells.figures(label) and not OTHER_TIME.search(label.text)]
+    counts = [label for label in others if not is_money_column(label, cells, amounts)]
     fitting = []
-    for label in (*matches, *others):
-        figures = {
-            name: cells.figures(heading)
-            for name in (*product.of, product.is_)
-            for heading in draft.labels_of(name)[:1]
-        }
-        figures[column.name] = cells.figures(label)
-        factors = [figures[name] for name in product.of if name in figures]
-        if product.is_ not in figures or not factors:
-            return None
-        if len(factors) == len(product.of):
-            fits = is_product(figures[product.is_], factors)
-        else:
-            fits = column.role == "quantity" and is_in_ratio(figures[product.is_], figures[column.name])
-        if fits:
+    for label in (*matches, *counts):
+        figures = cells.figures(label)
+        if is_product(amounts, [figures, *rates]) if rates else is_in_ratio(amounts, figures):
             fitting.append(label)
     # A heading that names the field comes before one that does not.
     fitting = [label for label in fitting if label in matches] or fitting
@@ -298,11 +184,7 @@ def _choose_text_column(draft: BlockDraft, column: Field, matches: list[HeadingL
     if column.role == "lead" and draft.vocabulary.sides:
         _report_two_entries(draft, matches)
     if column.constraints.get("enum") and column.role != "account":
-        winner = next((label for label in matches if _is_uncontradicted(draft, column, label, matches)), None)
-        if winner is None:
-            _ask(draft, column, matches)
-        else:
-            _keep(draft, column, winner, matches)
+        _ask(draft, column, matches)
         return
     # The field's own name wins (摘要 over 项目), then a heading that holds it (标的物), else the first.
     # 户主姓名 and 入账日期 hold it too, but may be of another person or day than the heading before them.
@@ -330,29 +212,3 @@ def _report_two_entries(draft: BlockDraft, matches: Sequence[HeadingLabel]) -> N
         if len(amounts) == 2 and all(figures.get(row) for figures in amounts):
             draft.report("sheet-two-entries", row)
             return
-
-
-def _is_uncontradicted(
-    draft: BlockDraft, column: Field, label: HeadingLabel, matches: Sequence[HeadingLabel]
-) -> bool:
-    """Return whether a column of enum values is nowhere contradicted by a rival that is as explicit.
-
-    出租 is a value and prevails over 正常使用, which is only an alias; 闲置 beside 自用 is a conflict.
-    """
-    allowed = column.constraints["enum"]
-
-    def meant(text: str) -> tuple[int, str]:
-        """Return how explicit a cell is (2 for the value itself, 1 for an alias, else 0), and its value."""
-        word = text if text in allowed else draft.answers.spellings.get((column.name, text), "")
-        if not word:
-            return 0, word
-        return (2 if word in text else 1), word
-
-    texts = draft.cells.texts(label)
-    for rival in matches:
-        for row, text in draft.cells.texts(rival).items():
-            explicitness, word = meant(texts.get(row, ""))
-            rival_explicitness, rival_word = meant(text)
-            if word != rival_word and explicitness <= rival_explicitness:
-                return False
-    return True

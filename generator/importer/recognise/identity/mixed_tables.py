@@ -1,4 +1,4 @@
-"""Detects sheets that put two accounts or two subsidies, each a table of its own, under one heading."""
+"""Detects sheets that put two accounts under one heading, or that have only sums by category."""
 
 from __future__ import annotations
 
@@ -6,18 +6,15 @@ import re
 from collections.abc import Sequence
 
 from generator.core.system.lazy_regex import lazy_regex
-from generator.importer.recognise.identity.recognise_item import TITLE_ROWS
 from generator.read.formats.cells.amounts import read_amount
 from generator.read.formats.cells.grid import Grid, Kind
 from generator.read.formats.cells.header_names import Vocabulary
-from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
+from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.text_file import TextProblem
 from generator.read.grids.cell_findings import CellFinding, FindingFactory
 from generator.read.grids.columns.column_contents import figure_in
-from generator.read.grids.columns.heading_hints import OTHER_TIME, TOTAL, counts_things
-from generator.read.grids.heading.header_rows import Heading, HeadingLabel, heading_at
+from generator.read.grids.heading.header_rows import Heading, HeadingLabel
 
-_SUBSIDY = lazy_regex("..+(?:补贴|津贴|补助|直补)(?:资?金|款|金额)?")
 _MONEY = ("income", "expense", "balance")
 _OUTLINE = r"(?:\(?[一二三四五六七八九十0-9]{1,2}[、.)])?"
 # The labels of total income and total expense, such as 一、本月收入合计.
@@ -32,21 +29,11 @@ _MOST_ROWS = 100
 def mixed_columns(
     grid: Grid, headings: Sequence[Heading], vocabulary: Vocabulary, reporter: FindingFactory
 ) -> list[CellFinding]:
-    """Return a finding at each heading of an account or a subsidy that shares its table with another."""
+    """Return a finding at each heading of an account that shares its table with another."""
     findings = category_sums(grid, headings, vocabulary, reporter)
     for heading in headings:
         for label in _accounts(grid, heading, vocabulary).values():
             findings.append(reporter.finding("accounts-mixed", heading.row, label.column))
-    if not findings:
-        for row in range(min(len(grid.rows), TITLE_ROWS)):
-            for depth in (1, 2):
-                subsidy_labels = _subsidies(grid, heading_at(grid, row, depth), vocabulary)
-                if subsidy_labels:
-                    last = row + depth - 1
-                    return [
-                        reporter.finding("sheet-subsidies-mixed", last, label.column)
-                        for label in subsidy_labels
-                    ]
     return findings
 
 
@@ -84,27 +71,6 @@ def _accounts(grid: Grid, heading: Heading, vocabulary: Vocabulary) -> dict[str,
         if len(named) == 1:
             by_account.setdefault(named[0], label)
     return by_account if len(by_account) > 1 else {}
-
-
-def _subsidies(grid: Grid, heading: Heading | None, vocabulary: Vocabulary) -> list[HeadingLabel]:
-    """Return the amount columns that are each named after a subsidy; [] for fewer than two."""
-    schema = vocabulary.schema
-    if heading is None or schema.name_of("person") is None or schema.name_of("amount") is None:
-        return []
-    columns = {label.column: vocabulary.field_of(label.upper, label.lower) for label in heading.labels}
-    roles = {column.role for column in columns.values() if column is not None}
-    subsidy_labels = [
-        label
-        for label in heading.labels
-        if columns[label.column] is None
-        and _SUBSIDY.fullmatch(without_brackets(label.lower)[0])
-        and not OTHER_TIME.search(label.text)
-        and _has_amounts(grid, heading, label)
-        and not vocabulary.is_left_out(label.upper, label.lower)
-    ]
-    if any(TOTAL.search(label.lower) and not counts_things(label) for label in heading.labels):
-        return []  # parts of one sum, if the rows confirm it
-    return subsidy_labels if len(subsidy_labels) > 1 and "person" in roles and "amount" not in roles else []
 
 
 def _has_amounts(grid: Grid, heading: Heading, label: HeadingLabel) -> bool:

@@ -87,13 +87,6 @@ class ColumnCells:
             self._figures[label.column] = by_row if 2 * len(by_row) >= len(texts) else {}
         return self._figures[label.column]
 
-    def join(self, label: HeadingLabel, others: Sequence[HeadingLabel]) -> None:
-        """Make ``figures(label)`` also return the nonzero numbers of ``others``. In a row, the last wins."""
-        columns = [self.figures(heading) for heading in (label, *others)]
-        self._figures[label.column] = {
-            row: figure for figures in columns for row, figure in figures.items() if figure
-        }
-
 
 def figure_in(cell: Cell, factor: Decimal = Decimal(1)) -> Decimal | None:
     """Return the number in a cell, times ``factor`` unless it has a unit of its own; None for no number."""

@@ -27,10 +27,6 @@ OTHER_TIME = lazy_regex("上年|去年|上期|上季|上月|往年|累计|全年
 OWN_COST = lazy_regex(
     "自[付筹费缴交负担]|(?:个人|农户)(?:[缴交承负出]|部分)|投资|售价|价格|总价|造价|保费$|保险?金?额|购[置机买](?:金额|价)"
 )
-# One part of an amount: "of which", the share of one level of government, one month or one allowance.
-PART = lazy_regex(
-    "其中|中央|[省市县镇乡]级?(?:财政|资金|配套|补)|财政|配套|[0-9一二三四五六七八九十]月|补贴|补助|津贴"
-)
 # Headings of columns about a counterparty. A village or account named there is not the row's own.
 OF_OTHERS = lazy_regex("对方|对手|往来|客户|[收付缴交]款|承[包租建]|债|施工|供|来源|捐|原|籍|娘家|迁|开户")
 # The heading of the bookkeeping account on the other side of an entry, such as 短期借款 (short-term loans).
