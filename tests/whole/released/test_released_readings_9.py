@@ -163,6 +163,14 @@ def test_a_published_doubt_is_shown_on_its_page(county: Path, period: str):
     assert "may not have been read as it was meant" in text(county, "en/willow", f"finance/{period}")
 
 
+def test_a_published_remark_with_another_sum_is_noted_and_keeps_its_digests(county: Path):
+    logged = released_aspects(county)
+    [record] = [key for key in logged if "willow" in key[0] and "finance/2026-11" in key[1]]
+
+    assert "remark seems to contradict" in text(county, "en/willow", "finance/2026-11")
+    assert built_aspects(county)[record] == logged[record]
+
+
 def test_an_account_that_was_ignored_is_noted_on_its_page(county: Path):
     assert "counted here as part of another" in text(county, "en/ash", "finance/2026-02")
 
