@@ -13,6 +13,8 @@ from generator.core.values.finding import SetupError
 from generator.privacy.leaks import Leak
 from generator.privacy.scan.scan_folder import scan_path
 from generator.privacy.scan.scan_git import scan_history, scan_range, scan_staged
+from generator.read.folders.oversized_files import read_or_published
+from generator.read.folders.source_file import SourceFile
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.privacy.planted import number
@@ -88,3 +90,16 @@ def test_it_is_held_back_while_the_village_s_other_tables_stay_online(tmp_path: 
     assert checked.stdout.count("[private-unreadable]") == 2
     assert "维修水渠" in county.served("finance/2026-08/index.html")
     assert "更正前不公布这张表" in county.served("finance/2026-09/index.html")
+
+
+def test_a_table_that_becomes_oversized_is_read_as_it_was_last_published(tmp_path: Path):
+    county = ShownCounty(tmp_path)
+    county.begin()
+    path = f"{VILLAGE}/finance/2026-08.csv"
+    county.write(path, beyond(32, LEDGER, ROW))
+    file = SourceFile(str(county.root / path), path, "finance", "2026-08.csv", is_private=False)
+
+    content, findings = read_or_published(file, county.root)
+
+    assert content == LEDGER.encode()
+    assert [finding.code for finding in findings] == ["file-too-large"]
