@@ -53,6 +53,7 @@ _MONEY = lazy_regex(
 )
 # Words before a sum that make it a part or something else, such as 含 (including) or 押金 (deposit).
 _INCLUDED = lazy_regex("(?:(?<!不)含|包括|其中|已扣|押金|保证金|利息|全年|最[大小多少高低])[^,;。]*$")
+_ACTUAL = "实"
 _REMAINDER = lazy_regex("[余尚剩末]|[还仍下]欠|未[还付收]")
 _RATE = lazy_regex("[每/×*]|[月年]租|标准|单价|按")
 _THOUSANDS_COMMA = lazy_regex("(?<=[0-9]),(?=[0-9]{3})")
@@ -88,8 +89,9 @@ def contradicts_row(
         return False
     text = _THOUSANDS_COMMA.sub("", normalise_label(remark))
     amount = stated.get(schema.name_of("amount") or "")
-    if schema.name_of("income") and schema.name_of("expense"):
-        return not _RATE.search(text) and _has_other_sum(text, stated)
+    income, expense = schema.name_of("income"), schema.name_of("expense")
+    if income and expense:
+        return _has_other_entry(text, stated, stated.get(income) or stated.get(expense))
     if _POINTS_AT_OTHER_COUNT.search(text):
         return True
     if schema.name_of("person") and amount:
@@ -101,13 +103,23 @@ def contradicts_row(
     return closing in stated and _has_other_debt(text, stated)
 
 
-def _has_other_sum(text: str, figures: Mapping[str, Decimal]) -> bool:
-    """Return whether a remark has sums of money, and none of them is a figure of its row."""
+def _has_other_entry(text: str, figures: Mapping[str, Decimal], amount: Decimal | None) -> bool:
+    """Return whether a ledger's remark gives another sum in place of the ``amount`` of its entry."""
+    sums = _sums_in(text)
+    if not sums or _RATE.search(text) or not sums.isdisjoint(figures.values()):
+        return False
+    # An entry is often part of a larger sum, such as a contract's price, unless that sum is called actual.
+    is_part = amount is not None and max(sums) > amount and _ACTUAL not in text
+    return not is_part
+
+
+def _sums_in(text: str) -> set[Decimal]:
+    """Return a remark's sums of money, apart from those that it calls a part or a deposit."""
     sums = set()
     for match in _MONEY.finditer(text):
         if not _INCLUDED.search(text, 0, match.start()):
             sums.add(Decimal(match[1]) * (money_factor(f"{match[2]}元") or 1))
-    return bool(sums) and sums.isdisjoint(figures.values())
+    return sums
 
 
 def _has_other_payment(text: str, amount: Decimal) -> bool:
@@ -127,7 +139,8 @@ def _has_other_debt(text: str, figures: Mapping[str, Decimal]) -> bool:
     if _ENDED.search(text) or (_NO_LONGER_OWED.search(text) and not _PARTIAL.search(text)):
         return True
     remainder = _REMAINDER.search(text)
-    return remainder is not None and _has_other_sum(text[remainder.start() :], figures)
+    sums = _sums_in(text[remainder.start() :]) if remainder else set()
+    return bool(sums) and sums.isdisjoint(figures.values())
 
 
 def _has_other_rent(text: str, figures: Mapping[str, Decimal]) -> bool:
