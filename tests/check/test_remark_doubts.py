@@ -27,6 +27,9 @@ LEDGER = "日期,摘要,收入,支出,备注\n2026-09-01,上月结转,9000,,\n20
     [
         ("finance", "支出", "只给了200", True),
         ("finance", "支出", "实付3,000元", False),
+        ("finance", "支出", "实付3500元", True),
+        ("finance", "支出", "合同价 10000 元的三成", False),
+        ("finance", "收入", "村集体入股 40 万元", False),
         ("finance", "支出", "含补发100元", False),
         ("contracts", "年租金", "月租3000", True),
         ("contracts", "年租金", "金额系累计数", True),
@@ -61,8 +64,9 @@ def test_a_commit_and_an_import_stop_at_the_same_remark(tmp_path: Path, ending: 
     assert [error.code for error in committed.errors] == expected
 
 
-def test_a_column_that_is_not_stored_may_contradict_its_row_too():
-    report = sheet(LIST, "序号|姓名|金额|附记", "1|甲某一|300|实发200元", "2|甲某二|400|", "合计||700|")
+@pytest.mark.parametrize("heading", ["附记", "签字", "发放情况"])
+def test_a_column_that_is_not_stored_may_contradict_its_row_too(heading: str):
+    report = sheet(LIST, f"序号|姓名|金额|{heading}", "1|甲某一|300|实发200元", "2|甲某二|400|", "合计||700|")
 
     assert errors(report) == ["D3:remark-differs"]
 

@@ -103,6 +103,16 @@ def test_a_column_that_counts_some_rows_in_another_unit_stops_the_import():
     assert stops(report) == ["C3:sheet-units-differ"]
 
 
+def test_no_title_or_heading_scales_a_row_that_says_it_is_in_yuan():
+    rows = "烘干房,18.5,万元;电脑,4200,元"
+
+    titled = imported(ASSETS, f"单位：万元;名称,原值,币值;{rows}")
+    headed = imported(ASSETS, f"名称,原值(万元),币值;{rows}")
+
+    assert column(titled, "原值") == ["185000.00", "4200.00"]
+    assert stops(headed) == ["B4:sheet-cell-unit"]
+
+
 def test_names_of_villages_send_each_row_to_its_village():
     suffix = ""
     heading = "村组"

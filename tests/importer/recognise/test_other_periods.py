@@ -44,6 +44,7 @@ def test_a_total_that_holds_another_quarter_s_money_is_not_this_quarter_s():
     rows = ("1|一组|田某明|100|200|300", "2|一组|王某顺|250|300|550")
 
     assert errors(sheet(LIST, "序号|组|户主|第三季度|第四季度|合计", *rows)) != []
+    assert errors(sheet(LIST, "序号|组|户主|第三季度补贴|第四季度补贴|合计", *rows)) != []
 
 
 def test_a_note_s_sum_paid_in_all_is_held_against_the_rows():

@@ -80,6 +80,9 @@ def check_dropped_columns(draft: BlockDraft) -> None:
         is_hushed = folded(label.text) in map(folded, vocabulary.schema.unshown)
         is_unpublished = is_hushed or vocabulary.is_unshown(label.upper, label.lower)
         may_be_field = not (is_unpublished or _is_count(draft, label) or _names_party(draft, label))
+        if draft.is_of_payments:
+            # Any column of a list, even that of the signatures, may say what was actually paid.
+            report_remarks(draft, label)
         if report_states(draft, label) or is_all_done(draft, label):
             draft.leave(label, _("a status, for which the site has no column"))
         elif may_be_field and may_be_missing(draft, label):
@@ -98,7 +101,8 @@ def check_dropped_columns(draft: BlockDraft) -> None:
         else:
             draft.leave(label, _("the page has no such column"))
             draft.say_left(label)
-            report_remarks(draft, label)
+            if not draft.is_of_payments:
+                report_remarks(draft, label)
 
 
 def _supplement_hints(draft: BlockDraft, label: HeadingLabel) -> dict[str, str]:
@@ -364,8 +368,9 @@ def _may_change_amount(
 
 
 def read_unit_column(draft: BlockDraft, label: HeadingLabel) -> None:
-    """Report a column of units if the figures beside it must be in another unit."""
-    units = set(draft.cells.texts(label).values())
+    """Write a row's unit of money beside its amounts; report a unit that no field counts in."""
+    texts = draft.cells.texts(label)
+    units = set(texts.values())
     numeric = [column for column in draft.columns if column.field.is_numeric and column.field.unit]
     money = [column for column in numeric if column.field.unit == "元"]
     is_of_money = label.text.endswith("单位") and any(map(money_factor, units))
@@ -377,6 +382,7 @@ def read_unit_column(draft: BlockDraft, label: HeadingLabel) -> None:
         draft.ask("sheet-unit", label, unit=foreign, column=money[0].field.name, expected="元")
     elif money and units and all(money_factor(unit) for unit in units):
         draft.leave(label, _("the unit of each row's amounts"))
+        _append_units(draft, texts, [column.index for column in money])
     elif units and all(measure_in(f"1{unit}") in MEASURES for unit in units):
         # Only the figure beside the unit is counted in it.
         for column in numeric:
@@ -386,6 +392,16 @@ def read_unit_column(draft: BlockDraft, label: HeadingLabel) -> None:
                     "sheet-unit", label, unit=other[0], column=column.field.name, expected=column.field.unit
                 )
                 return
+
+
+def _append_units(draft: BlockDraft, units: Mapping[int, str], columns: list[int]) -> None:
+    """Append each row's unit to its bare numbers in ``columns``, so that no title or heading scales them."""
+    for row, unit in units.items():
+        for column in columns:
+            cell = draft.grid.rows[row][column]
+            text = cell.text.strip() if cell.number is None else f"{cell.number:f}"
+            if text[-1:].isdigit():
+                draft.plan.cells[row, column] = text_cell(text + unit)
 
 
 def may_be_missing(draft: BlockDraft, label: HeadingLabel) -> bool:
