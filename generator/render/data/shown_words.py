@@ -33,9 +33,11 @@ def shown_correction(correction: Correction) -> Correction:
     """Return a correction that quotes its record in the words that readers see."""
     item = correction.subject.item
     reword = with_narrow_marks if item and item.is_document else without_mark
-    return replace(
-        correction, changes=with_texts(correction.changes, reword), gone=with_texts(correction.gone, reword)
-    )
+    changes = with_texts(correction.changes, reword)
+    if changes == correction.changes:
+        # The audit site finds a correction's row on the public page by the identity of its changes.
+        changes = correction.changes
+    return replace(correction, changes=changes, gone=with_texts(correction.gone, reword))
 
 
 def _shown_document(resource: Resource) -> Resource:
