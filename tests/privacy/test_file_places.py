@@ -23,7 +23,7 @@ NAV = "plugins: [cunwu]\nnav:\n  - Fees: fees.md\n"
         f"{VILLAGE}/photo.jpg",
         f"{VILLAGE}/README.csv",
         f"{VILLAGE}/finanse/2026-10.csv",
-        f"{VILLAGE}/finance/ledger.csv",
+        f"{VILLAGE}/debts/ledger.csv",
         f"{VILLAGE}/finance/2026-10.xlsx",
         f"{VILLAGE}/finance/2026-10.txt",
         f"{VILLAGE}/finance/2026-10.parties.csv",
@@ -39,6 +39,7 @@ def test_a_file_that_nothing_reads_is_refused_without_being_called_a_list(path: 
     "path",
     [
         f"{VILLAGE}/finance/2026-10.csv",
+        f"{VILLAGE}/finance/ledger.csv",
         f"{VILLAGE}/finance/October 2026 cash.CSV",
         f"{VILLAGE}/publications.csv",
         f"{VILLAGE}/words.csv",

@@ -30,7 +30,8 @@ _BLANK = re.compile(r'^(?P<indent>\s*(?:- )?)(?P<name>[^:\s]+): ""')
 def filled_table(item: DisclosureItem, form: str) -> str:
     """Return the form with one row of the examples below its header."""
     header = next(csv.reader(io.StringIO(form)))
-    examples = {field.name: field.example for field in item.schema.fields}
+    examples = {alias: field.example for field in item.schema.fields for alias in field.aliases}
+    examples |= {field.name: field.example for field in item.schema.fields}
     buffer = io.StringIO(newline="")
     csv.writer(buffer, lineterminator="\n").writerow([examples[name] for name in header])
     return form + buffer.getvalue()
@@ -74,6 +75,12 @@ def test_the_short_form_of_every_table_is_read_without_findings():
     ]
 
     assert findings == []
+
+
+def test_no_public_form_gains_a_heading_for_names():
+    for _name, item in ITEMS:
+        if not (item.is_document or item.is_private):
+            assert set(short_form(item).strip().split(",")) <= {field.name for field in item.schema.fields}
 
 
 @pytest.mark.parametrize(("name", "item"), ITEMS, ids=[name for name, _item in ITEMS])

@@ -155,7 +155,8 @@ def expectations(path: Path, schema: dict, rule: dict) -> Iterator[tuple[str, li
         figures = [worked_out(rows, fields, *placeholder) for placeholder in PLACEHOLDER.findall(text)]
         return None if not rows or None in figures else [value for values in figures for value in values]
 
-    for key in dict.fromkeys(row[each_key] for row in chosen(path, rule)) if each_key else [""]:
+    keys = [row[each_key] for row in chosen(path, rule) if row.get(each_key)] if each_key else [""]
+    for key in dict.fromkeys(keys):
         only = {each_key: key} if each_key else {}
         say = rule["say"]
         if ":yearly}" in say and not is_paid_most_of_a_year(path, each_key, key):
