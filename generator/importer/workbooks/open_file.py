@@ -43,7 +43,7 @@ _FLAT_DOCUMENT = b'office:mimetype="application/vnd.oasis.opendocument.spreadshe
 _UNPACK_FINDINGS: dict[str, tuple[str, dict[str, object]]] = {
     DAMAGED: ("sheet-damaged", {}),
     ENCRYPTED: ("sheet-password", {}),
-    TOO_LARGE: ("sheet-bomb", {"limit": XML_LIMIT >> 20, "sheets": SHEET_LIMIT}),
+    TOO_LARGE: ("sheet-bomb", {"limit": XML_LIMIT >> 20}),
 }
 _ENCODINGS = ("utf-8", "gb18030")
 # The first bytes of files that are not workbooks.
@@ -167,7 +167,7 @@ def _open_zip(content: bytes, file: str) -> Workbook:
         raise FindingError("sheet-other", what=translate_message(kind_of_zip(names)))
     structure = read_structure(parts)
     if len(structure.sheets) > SHEET_LIMIT:
-        raise UnpackError(TOO_LARGE)
+        raise FindingError("sheets-too-many", count=len(structure.sheets), limit=SHEET_LIMIT)
     from generator.read.formats.sheets.xlsx_file import read_grids
 
     has_macros = any(name.endswith("vbaProject.bin") for name in names)
@@ -200,7 +200,7 @@ def _is_too_wide(grid: Grid) -> bool:
 
 def _require_sheets(workbook: Workbook) -> Workbook:
     if len(workbook.grids) > SHEET_LIMIT:
-        raise UnpackError(TOO_LARGE)
+        raise FindingError("sheets-too-many", count=len(workbook.grids), limit=SHEET_LIMIT)
     if any(map(_is_too_wide, workbook.grids)):
         raise FindingError("columns-too-many", limit=LIMITS.columns)
     if not any(map(holds_anything, workbook.grids)):

@@ -12,7 +12,7 @@ from contextlib import contextmanager
 
 from PIL import Image, ImageCms, ImageDraw, ImageOps, ImageSequence
 
-from generator.privacy.redact.receipt_format import FILE_LIMIT, Bar, ReceiptRejectedError
+from generator.privacy.redact.receipt_format import Bar, ReceiptRejectedError
 
 # Old phones and every version of WeChat show JPEG. WebP is a quarter smaller, but not all of them show it.
 KIND = "jpg"
@@ -91,14 +91,18 @@ def _opened(content: bytes) -> Iterator[Image.Image]:
             warnings.simplefilter("ignore")
             with Image.open(io.BytesIO(content), formats=_FORMATS) as image:
                 if image.width * image.height > PIXEL_LIMIT:
-                    raise ReceiptRejectedError("attach-too-large", limit=FILE_LIMIT // 1_000_000)
+                    raise _too_many_pixels(image.width * image.height)
                 yield image
     except Image.DecompressionBombError:
-        raise ReceiptRejectedError("attach-too-large", limit=FILE_LIMIT // 1_000_000) from None
+        raise _too_many_pixels(2 * PIXEL_LIMIT) from None
     except ReceiptRejectedError:
         raise
     except Exception as error:  # what Pillow raises on a broken file depends on the format
         raise ReceiptRejectedError("attach-damaged") from error
+
+
+def _too_many_pixels(pixels: int) -> ReceiptRejectedError:
+    return ReceiptRejectedError("attach-pixels", count=pixels // 10_000, limit=PIXEL_LIMIT // 10_000)
 
 
 def _normalised(image: Image.Image) -> Image.Image:

@@ -168,7 +168,7 @@ class Case:
 def cases() -> Iterator[Case]:
     rng = random.Random(3)
     yield Case("attach-too-large", photograph() + bytes(FILE_LIMIT))
-    yield Case("attach-too-large", bomb(9_500, 9_500), "a.png")
+    yield Case("attach-pixels", bomb(9_500, 9_500), "a.png")
     yield Case("attach-damaged", photograph()[:300])
     yield Case("attach-damaged", paper()[:200], "a.pdf")
     yield Case("attach-encrypted", paper(password="12"), "a.pdf")

@@ -174,7 +174,7 @@ def test_a_bomb_is_refused_before_it_is_unpacked(side: int):
     with pytest.raises(ReceiptRejectedError) as caught:
         clean_image(bomb(side, side))
 
-    assert caught.value.code == "attach-too-large"
+    assert caught.value.code == "attach-pixels"
 
 
 def test_a_refused_image_has_its_size_and_the_limit_in_ten_thousands_of_pixels():

@@ -114,7 +114,7 @@ FILES: dict[str, tuple[str, Callable[[], bytes], str]] = {
     "a hundred sheets": (
         "表.xlsx",
         lambda: xlsx(PLAIN, more={f"页{n}": [] for n in range(SHEET_LIMIT)}),
-        ":sheet-bomb",
+        ":sheets-too-many",
     ),
     "nothing": ("表.csv", lambda: b"", ":sheet-empty"),
     "blank lines": ("表.csv", lambda: b"\r\n \r\n", ":sheet-empty"),

@@ -678,13 +678,16 @@ SHEETS: dict[str, Wording] = {
         example="表.xlsx",
     ),
     "sheet-bomb": Wording(
-        N_(
-            "This file was not read, because it has more than {sheets} worksheets or is larger than {limit} MB when unpacked"
-        ),
+        N_("This file is larger than {limit} MB when unpacked; it was not read"),
         N_(
             "A normal table is never this large; create a new workbook and paste in only the table to be published"
         ),
-        example="表.xlsx | limit=128 | sheets=60",
+        example="表.xlsx | limit=128",
+    ),
+    "sheets-too-many": Wording(
+        N_("The file was not read because it has {count} worksheets; the limit is {limit}"),
+        N_("Save the worksheet to be imported as a file of its own"),
+        example="表.xlsx | count=61 | limit=60",
     ),
     "sheet-too-large": Wording(
         N_("Worksheet “{sheet}” is too large (more than {limit} cells); it was not read"),

@@ -46,9 +46,14 @@ RECEIPTS: dict[str, Wording] = {
 
 ATTACHING: dict[str, Wording] = {
     "attach-too-large": Wording(
-        N_("This file is larger than {limit} MB or has more than 89 million pixels; it was not accepted"),
+        N_("This file is larger than {limit} MB; it was not accepted"),
         N_("Take the photo at your phone's normal quality, or export a smaller PDF"),
         example="a.jpg | limit=32",
+    ),
+    "attach-pixels": Wording(
+        N_("This image was rejected because it has more than 89 million pixels"),
+        N_("Take the photo again at normal quality"),
+        example="a.png",
     ),
     "attach-damaged": Wording(
         N_("This file is damaged and cannot be opened"),
