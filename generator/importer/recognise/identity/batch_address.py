@@ -52,7 +52,10 @@ def with_address(draft: ParsedTable, sheet: SheetContext) -> ParsedTable:
         return as_welfare_list(draft, *welfare, sheet)
     name = item.batch_of(draft.slug)
     scheme = _stored_scheme(draft, sheet) or _readable_slug(name.scheme, item)
-    return replace(draft, slug=name._replace(scheme=scheme).slug) if scheme else draft
+    plain = name._replace(scheme=scheme)
+    # A word that is joined to a plain slug would be read back as a part of the scheme's title.
+    is_faithful = bool(scheme) and item.batch_of(plain.slug) == plain
+    return replace(draft, slug=plain.slug) if is_faithful else draft
 
 
 def _stored_scheme(draft: ParsedTable, sheet: SheetContext) -> str:
@@ -73,9 +76,6 @@ def _readable_slug(scheme: str, item: DisclosureItem) -> str:
     if not name or item.open_schemes is None:
         return ""
     slug = "-".join(name.lower().split())
-    # A slug has only small letters, so the title of "HIV care" could not be read back from it.
-    if any(word[1:] != word[1:].lower() for word in name.split()):
-        return ""
     # The slug must not be read back as another scheme, or its last word as the number of a batch.
     is_faithful = slug not in item.schemes and item.batch_of(slug) == BatchName(slug)
     shows_more = item.withholds(scheme) and not item.withholds(slug)

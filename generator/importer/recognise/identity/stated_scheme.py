@@ -37,6 +37,7 @@ from generator.read.grids.cell_findings import CellFinding, SkippedKind
 from generator.read.grids.row_data.row_records import Record
 from generator.read.grids.titles.scheme_labels import states_scheme
 from generator.read.grids.titles.sheet_texts import SheetText, Where
+from generator.subjects.subsidies.batch import scheme_key
 
 UNKNOWN_SCHEME = "sheet-scheme-unknown"
 _CHINESE = lazy_regex(r"[\u4e00-\u9fff]")
@@ -110,7 +111,9 @@ def _named(draft: ParsedTable, texts: Sequence[SheetText], grid: Grid, sheet: Sh
     if stated and len(slugs) == 1 and item.open_schemes and not (sheet.asked.slug or sheet.name.slug):
         draft = replace(draft, slug="")  # what the sheet states outranks the file's name
     stated_slug = slugs.pop() if len(slugs) == 1 else ""
-    placed = _place(draft, stated_slug, sheet)
+    titles = [text for text in texts if text.where is Where.TITLE]
+    is_in_sheet = bool(stated or _first_titled_name(titles, item, grid, sheet))
+    placed = _place(draft, stated_slug, sheet, is_in_sheet=is_in_sheet)
     # If the sheet states its scheme, a given slug only keeps two lists of that scheme apart.
     slug = placed if stated_slug else _guarded(placed, draft, sheet)
     name = spelt_name(slug)
@@ -243,19 +246,16 @@ def _slug(name: str, item: DisclosureItem) -> str:
     return scheme_in_english(name, item.schemes) or slug_of(name, item.schemes)
 
 
-def _place(draft: ParsedTable, stated: str, sheet: SheetContext) -> str:
+def _place(draft: ParsedTable, stated: str, sheet: SheetContext, *, is_in_sheet: bool) -> str:
     """Return the slug to store a list under. A stored list keeps its slug, or it would be counted twice."""
     item = draft.item
     given = sheet.asked.slug or sheet.name.slug
     stored = sheet.context.stored(draft.village, item, draft.period)
     slug = draft.slug or stated
-    if spelt_name(stated) and given not in stored.keys() - {""}:
-        if given and not item.scheme_named(given):
-            batch = item.batch_of(given)
-            is_same = item.scheme_title(given).casefold() == spelt_name(stated).casefold()
-            slug = batch._replace(scheme=stated).slug if is_same else f"{given}-{stated}"
-        elif not given and item.scheme_named(draft.slug) in spelt_name(stated):
-            slug = stated
+    if given and stated and item.open_schemes:
+        slug = _given_slug(given, stated, draft, sheet, is_in_sheet=is_in_sheet)
+    elif not given and spelt_name(stated) and item.scheme_named(draft.slug) in spelt_name(stated):
+        slug = stated
     if slug in stored:
         return slug
     if slug.isdecimal() and stated in item.schemes:
@@ -267,6 +267,33 @@ def _place(draft: ParsedTable, stated: str, sheet: SheetContext) -> str:
     if item.open_schemes is None:
         return draft.slug
     return "" if repeats(draft, stored[""]) else slug
+
+
+def _given_slug(
+    given: str, stated: str, draft: ParsedTable, sheet: SheetContext, *, is_in_sheet: bool
+) -> str:
+    """Return the slug of a list that has a ``given`` one, and also names the scheme ``stated``.
+
+    A list's title is stored only in its slug. So another name that ``is_in_sheet`` is encoded after the given
+    slug, while a name that was only inferred from the file's name is dropped.
+    """
+    item = draft.item
+    batch = item.batch_of(given)
+    # A number or a letter only tells the batches of the stated scheme apart.
+    is_label = len(batch.scheme) <= 1
+    is_listed_batch = stated in item.schemes and (is_label or batch.scheme in item.schemes)
+    if item.scheme_named(given) or is_listed_batch:
+        return draft.slug or stated
+    if given in sheet.context.stored(draft.village, item, draft.period):
+        return given
+    name = item.scheme_named(stated)
+    if scheme_key(item.scheme_title(given), item.schemes) == scheme_key(name, item.schemes):
+        return batch._replace(scheme=stated).slug if spelt_name(stated) else given
+    with_name = f"{given}-{slug_of(name, {})}"
+    known = sheet.context.stored_slugs(draft.village, item)
+    if is_label or with_name in known:
+        return with_name
+    return with_name if is_in_sheet and given not in known else given
 
 
 def _guarded(slug: str, draft: ParsedTable, sheet: SheetContext) -> str:
