@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from pathlib import PurePosixPath
 
 from generator.check.calendar.obligations import legal_basis_of
 from generator.check.elections.elected_body import may_elect_other_body
@@ -22,7 +23,7 @@ from generator.subjects.rules.edition import subject_of
 
 @dataclass(slots=True)
 class SourceReference:
-    """Where the figures come from: path, commit, the day of the commit, and the SHA-256 of the download."""
+    """Where the figures come from: path or title, commit, the commit's date, and the download's SHA-256."""
 
     path: str
     commit: str
@@ -73,16 +74,15 @@ def _source_reference(village_data: VillageData, resource: Resource, digest: str
         return SourceReference(path=path, commit=_("not public"), day="", sha256=digest)
     version = village_data.versions.of(resource.path)
     return SourceReference(
-        path=_source_path(resource),
+        path=_source_name(resource),
         commit=version.commit if version else _("not yet in the repository"),
         day=day(version.day) if version else "",
         sha256=digest,
     )
 
 
-def _source_path(resource: Resource) -> str:
-    """Return a file's canonical path, or the book after which it is named. Other words may be private."""
-    path = canonical_path(resource.unique_path)
-    if resource.filing.book_label and resource.position:
-        return resource.as_part(f"{path.rpartition('/')[0]}/{resource.period.text}")
-    return path
+def _source_name(resource: Resource) -> str:
+    """Return a file's path, or the record's title if the file's name has words that may be private."""
+    name = PurePosixPath(resource.path).name
+    is_plain = name == PurePosixPath(canonical_path(resource.unique_path)).name
+    return resource.path if is_plain else resource.title
