@@ -123,19 +123,17 @@ def _move_command(file: SourceFile, new: PurePosixPath, config: CountyConfig) ->
 
 
 def _rename_advice(file: SourceFile, item: DisclosureItem, config: CountyConfig) -> str:
-    command = rename_command(file, item, config)
-    if _period_of_file(file, item):
+    if period := _period_of_file(file, item):
+        command = rename_command(file, item, period, config)
         return _("Rename it to match the dates in it: {command}").format(command=command)
-    advice = _("Put the period into the file's name, in place of {placeholder}: {command}")
-    return advice.format(placeholder=_placeholder(item), command=command)
+    placeholder = PLACEHOLDERS.get(item.period_kind or "", "YYYY-MM-DD")
+    name = PurePosixPath(file.name).with_stem(placeholder)
+    return _("Name the file after its period, in the form {name}").format(name=name)
 
 
-def rename_command(file: SourceFile, item: DisclosureItem, config: CountyConfig) -> str:
-    """Return the command that names a file after its period, or after a placeholder if it states none."""
+def rename_command(file: SourceFile, item: DisclosureItem, period: Period, config: CountyConfig) -> str:
+    """Return the command that names a file after ``period``."""
     path = _from_root(file, config)
-    period = _period_of_file(file, item)
-    if period is None:
-        return _move_command(file, path.with_stem(_placeholder(item)), config)
     taken = stored_records(config.root / path.parent, item.formats)
     stems = (stem_of(period, str(number) if number > 1 else "") for number in count(1))
     free = next(stem for stem in stems if stem not in taken)
@@ -144,10 +142,6 @@ def rename_command(file: SourceFile, item: DisclosureItem, config: CountyConfig)
     if book_in_name(str(of_book)) and record_stem(of_book.name) == period.text:
         free = of_book.stem
     return _move_command(file, path.with_stem(free), config)
-
-
-def _placeholder(item: DisclosureItem) -> str:
-    return PLACEHOLDERS.get(item.period_kind or "", "YYYY-MM-DD")
 
 
 def _period_of_file(file: SourceFile, item: DisclosureItem) -> Period | None:

@@ -186,9 +186,11 @@ class PackageReader:
         return self.read_version(ledger, content, ledger.mappings)
 
     def _unless_reused(self, resource: Resource, file: SourceFile) -> Resource:
-        if not resource.is_named_freely or self._shown.online(resource.unique_path) in ("", resource.sha256):
+        if not (resource.is_named_freely or resource.item.is_ledger):
             return resource
-        # Imported late, because few freely named files are edited after their publication.
+        if self._shown.online(resource.unique_path) in ("", resource.sha256):
+            return resource
+        # Imported late, because few files are edited after their publication.
         from generator.read.reused_files import unless_reused
 
         return unless_reused(resource, file, self._shown, self._config)

@@ -1,6 +1,7 @@
-"""Stops a freely named file that is published as one record, and now holds another one.
+"""Stops a file that is published as one record, and now holds another one.
 
-Nothing in a name such as ledger.csv keeps its writer from using the file again next month.
+Nothing in a name such as ledger.csv keeps its writer from using the file again next month. A ledger that is
+named after its period can be overwritten too.
 """
 
 from __future__ import annotations
@@ -28,30 +29,45 @@ _LONGEST_CORRECTION = timedelta(days=31)
 
 def unless_reused(resource: Resource, file: SourceFile, shown: ShownFiles, config: CountyConfig) -> Resource:
     """Return an edited record, with a single error if the edit overwrites or extends it with another one."""
+    if not resource.is_named_freely and not _has_date_outside(resource):
+        return resource
     published = published_file(resource, shown, config)
     if published is None or not resource.committed:
         return resource
     item = resource.item
+    period = heading_of(item, resource.committed, file.name).period or resource.period
     if item.is_document:
         is_overwritten = _is_other_document(item, published.content, resource.committed, file.name)
     else:
         before = entry_days(read_ledger(item, published.content, file.name))
         after = entry_days(read_ledger(item, resource.committed, file.name))
         is_overwritten = _is_other_ledger(before, after, resource.period)
-        if not is_overwritten and (finding := _appended_finding(resource, before, after)):
+        if is_overwritten and period == resource.period:
+            # The file's name still says the old period, so only the dates can give the new one.
+            period = Period.holding(sorted(after)[len(after) // 2], period.kind)
+        may_be_extended = resource.is_named_freely and not is_overwritten
+        if may_be_extended and (finding := _appended_finding(resource, before, after)):
             return replace(resource, findings=(finding,))
     if not is_overwritten:
         return resource
     path = config.display_path(config.settings.content / published.path)
     restore = shell_command("git", "checkout", published.commit[:12], "--", path)
+    fix = _("correct its dates")
+    if resource.is_named_freely:
+        fix = _("name the file {name}").format(name=resource.unique_path.rpartition("/")[2])
     finding = Finding.of(
         "file-overwritten",
         Place(resource.path),
         period=resource.period.title,
-        command=f"{rename_command(file, item, config)}; {restore}",
-        name=resource.unique_path.rpartition("/")[2],
+        command=f"{rename_command(file, item, period, config)}; {restore}",
+        fix=fix,
     )
     return replace(resource, findings=(finding,))
+
+
+def _has_date_outside(ledger: Resource) -> bool:
+    days = ledger.table.values.get(ledger.table.schema.name_of("date") or "", ())
+    return any(day and not ledger.period.start <= day <= ledger.period.end for day in days)
 
 
 def _is_other_ledger(before: list[date], after: list[date], period: Period) -> bool:

@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from generator.core.values.schemes import slug_of
 from tests.support.counties import written
 from tests.support.git.first_records import VILLAGE, NewCounty
 from tests.support.sample import ROOT
@@ -43,9 +44,9 @@ def lists(county: NewCounty) -> list[Path]:
     ("name", "title", "options", "expected"),
     [
         ("名单", "柳树村村委会关于2026年油菜种植补贴发放的公示", (), "油菜种植补贴：承诺已写好，姓名"),
-        ("名单", "", ("--slug", "HIV care"), "HIV care：承诺已写好，网上只有合计"),
+        ("名单", "", ("--slug", "HIV care"), "Hiv care：承诺已写好，网上只有合计"),
         ("名单", "", ("--slug", "farmland-b"), "耕地地力保护补贴（B）：承诺已写好，姓名"),
-        ("名单", "HIV support recipients", (), "HIV support：承诺已写好，网上只有合计"),
+        ("名单", "HIV support recipients", (), "Hiv support：承诺已写好，网上只有合计"),
         ("名单", "失能老人高龄津贴发放表", (), "失能老人高龄津贴：承诺已写好，网上只有合计"),
         ("名单", "低保户电费补贴发放表", (), "低保户电费补贴：承诺已写好，网上只有合计"),
         ("名单", "柳树村农村低保金发放表", (), "低保：承诺已写好，姓名"),
@@ -53,6 +54,36 @@ def lists(county: NewCounty) -> list[Path]:
 )
 def test_a_list_takes_the_name_that_it_states(county: NewCounty, name, title, options, expected):
     assert f"第三季度 {expected}" in display(county, f"{title}\n{PAID}", *options, name=name)
+
+
+def test_a_given_slug_outranks_the_name_of_the_file_but_keeps_a_stated_title(county: NewCounty):
+    display(county, PAID, "--slug", "sheep", name="sheep_subsidy_Q3")
+    assert [path.stem for path in lists(county)] == ["2026Q3--sheep"]
+
+    titled = display(county, "Goat subsidy\n姓名,金额\n田某甲,70\n", "--slug", "goat")
+    built_in = display(county, "scheme: Old-age allowance\n姓名,金额\n向某乙,90\n", "--slug", "old-age")
+
+    assert "第三季度 Goat subsidy：承诺已写好，姓名" in titled
+    assert "第三季度 高龄津贴：承诺已写好，姓名" in built_in
+
+
+def test_a_stored_scheme_keeps_the_name_that_its_file_gave_it(county: NewCounty):
+    slug = f"sheep-{slug_of('Sheep subsidy', {})}"
+    stored = "编号,组,户主,数量,单位,标准,金额,备注\n001,,田某甲,,,,700.00,\n"
+    county.write(f"../county-private/content/qingxi/liushu/subsidy/2026Q2--{slug}.csv", stored)
+
+    display(county, PAID, "--slug", "sheep", name="sheep_subsidy_Q3")
+
+    assert [path.stem for path in lists(county)] == [f"2026Q2--{slug}", f"2026Q3--{slug}"]
+
+
+def test_the_summary_names_the_columns_that_were_guessed_or_left_out(county: NewCounty):
+    table = "姓名,茶园面积,标准,金额,发放日期\n岩某温,2,300,600,2026-09-15\n"
+
+    summary = display(county, table, "--slug", "tea")
+
+    assert "「茶园面积」读作「数量」" in summary
+    assert "「发放日期」列" in summary
 
 
 def test_a_doubtful_person_or_amount_is_never_guessed(county: NewCounty):

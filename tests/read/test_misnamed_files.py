@@ -29,7 +29,8 @@ def test_the_advice_invents_no_period(tmp_path: Path, path: str, text: str, sugg
 
     (finding,) = (finding for finding in verdict_on(tmp_path).findings if finding.code == "period-unknown")
 
-    assert finding.hint.endswith(f"/{suggested}")
+    assert finding.hint.endswith((f"/{suggested}", f" {suggested}"))
+    assert ("git mv" in finding.hint) is ("YYYY" not in suggested)
 
 
 @pytest.mark.parametrize(

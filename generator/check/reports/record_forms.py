@@ -20,6 +20,7 @@ from generator.read.formats.decode_text import decode_or_none
 from generator.read.record_path import parse_record_path
 
 _LIST = ("person-list", "private-person-list")
+_PARTIES = ("party-column", "private-party-column")
 _UNREAD = ("unread-file", "private-unread-file")
 
 
@@ -36,10 +37,14 @@ def with_record_forms(findings: Iterable[Finding], config: CountyConfig) -> Iter
 
 
 def _without_repeated_refusal(findings: list[Finding]) -> list[Finding]:
-    """Leave out the reader's refusal of a file among lists, if the privacy scan says what the file is."""
-    if not any(finding.code in (*_LIST, *_UNREAD) for finding in findings):
-        return findings
-    return [finding for finding in findings if finding.code != "item-must-be-private"]
+    """Leave out the reader's refusal of a file's folder or name, if the privacy scan refuses the file."""
+    codes = {finding.code for finding in findings}
+    repeated = set()
+    if codes.intersection((*_LIST, *_UNREAD)):
+        repeated.add("item-must-be-private")
+    if codes.intersection((*_LIST, *_PARTIES)):
+        repeated.add("period-unknown")
+    return [finding for finding in findings if finding.code not in repeated]
 
 
 def _item_of(file: str, config: CountyConfig) -> DisclosureItem | None:

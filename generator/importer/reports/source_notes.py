@@ -70,7 +70,9 @@ def _skipped_part(skipped: Sequence[SkippedCells]) -> str:
     """Return the rows and columns of one sheet; "" if the whole sheet was skipped."""
     parts = [_rows_text({cells.row for cells in skipped if cells.row is not None})]
     for cells in skipped:
-        if cells.row is None and cells.column:
+        if cells.heading:
+            parts.append(_("column “{heading}”").format(heading=cells.heading))
+        elif cells.row is None and cells.column:
             parts.append(_("column {column}").format(column=cells.column))
     return join_texts(N_(", "), filter(None, parts))
 

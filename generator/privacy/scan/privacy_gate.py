@@ -23,7 +23,7 @@ from generator.privacy.allowlist import Allowlist, load_allowances
 from generator.privacy.detectors.detect_personal_data import office_lines
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.leak_advice import advice_for
-from generator.privacy.leaks import PERSON_LIST, UNREADABLE, Leak, oversized_as_warning
+from generator.privacy.leaks import PERSON_LIST, UNREAD_FILE, UNREADABLE, Leak, oversized_as_warning
 from generator.privacy.redact.clean_own_file import shown_content
 from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.listed_names import listed_name_leaks, notes_in
@@ -36,7 +36,8 @@ from generator.read.stems.village_files import list_files
 if TYPE_CHECKING:
     from generator.privacy.scan.refused_files import WorkTree
 
-_PARTLY_READ = ("extra-unshown", "item-must-be-private")
+_MISNAMED = "period-unknown"
+_PARTLY_READ = ("extra-unshown", "item-must-be-private", _MISNAMED)
 _SETUP_FOLDERS = ("site_config", "schemas")
 # In our own output no tag splits a number, so any identifier shows as a long run of digits or as full-width
 # digits. Files of other types always get the full scan.
@@ -117,8 +118,10 @@ class PrivacyGate:
 
     def unshown_people(self, findings: Iterable[Finding]) -> list[Leak]:
         """Return the hook's verdict on the files that were not read whole, going by ``findings``."""
-        paths = sorted({finding.place.file for finding in findings if finding.code in _PARTLY_READ})
-        return self._not_allowed(self._work_tree.refused(paths)) if paths else []
+        codes = {finding.place.file: finding.code for finding in findings if finding.code in _PARTLY_READ}
+        leaks = self._not_allowed(self._work_tree.refused(sorted(codes))) if codes else []
+        # The reader's error already says why a misnamed file was not read.
+        return [leak for leak in leaks if leak.kind != UNREAD_FILE or codes.get(leak.file) != _MISNAMED]
 
     def loose_lists(self) -> list[Leak]:
         """Return the lists of people in the tables that git tracks outside the content folder."""

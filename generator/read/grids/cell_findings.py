@@ -95,6 +95,8 @@ class SkippedCells:
     role: Role | None = None
     # Set for a title, a heading or a scheme column.
     kind: SkippedKind | None = None
+    # Set for a column whose heading may be quoted.
+    heading: str = ""
 
 
 class FindingFactory(NamedTuple):

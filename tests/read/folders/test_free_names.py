@@ -255,6 +255,18 @@ def errors(county: EnglishCounty) -> list[dict]:
 
 
 @pytest.mark.slow
+def test_a_misnamed_ledger_with_payees_gets_one_error(county: EnglishCounty):
+    path = f"{VILLAGE}/finance/2026-13.csv"
+    rows = "2026-10-02,Repair,,10,Zhang Jia\n2026-10-03,Sand,,20,Li Yi\n"
+    county.write(path, f"date,description,income,expense,payee\n{rows}")
+
+    report = county.run("check", path, code=1)
+
+    assert "[private-party-column]" in report
+    assert "1 error," in report
+
+
+@pytest.mark.slow
 def test_reusing_a_published_file_loses_nothing(county: EnglishCounty):
     november = "4,2026-11-03,Stamps,,10\n5,2026-11-05,Paper,,20\n"
     ledger = f"{VILLAGE}/finances/ledger.csv"
@@ -283,3 +295,16 @@ def test_reusing_a_published_file_loses_nothing(county: EnglishCounty):
         "finance/2026-11.csv",
         "village_rules/2026--2.yaml",
     }
+    page = (county.root / "site/en/qingshi/finance/2026-10/index.html").read_text("utf-8")
+    assert "content/qingxi" not in page
+    page = (county.root / "site/en/qingshi/finance/2026-11/index.html").read_text("utf-8")
+    assert f"{VILLAGE}/finances/2026-11.csv" in page
+
+    december = november.replace("-11-", "-12-")
+    county.write(f"{VILLAGE}/finances/2026-11.csv", LEDGER.splitlines(keepends=True)[0] + december)
+    (error,) = errors(county)
+    assert error["code"] == "file-overwritten"
+    for command in error["hint"].rpartition(": ")[2].split("; "):
+        county.git(*command.split()[1:])
+    assert "2026-11-03" in (county.root / VILLAGE / "finances/2026-11.csv").read_text("utf-8")
+    assert "2026-12-03" in (county.root / VILLAGE / "finances/2026-12.csv").read_text("utf-8")

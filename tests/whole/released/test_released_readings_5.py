@@ -76,7 +76,8 @@ def test_an_uncategorised_ledger_has_its_entries_in_every_layout(county: CountyR
     table = county.table("finance", village="xi", period=period)
 
     assert lines(table, LEDGER) == stripped(UNCATEGORISED[period])
-    assert table.findings == ()
+    # May's ledger has a column of handlers, which is left off the site.
+    assert [finding.code for finding in table.findings] == (["extra-unshown"] if period == "2026-05" else [])
 
 
 @pytest.mark.parametrize(("village", "item", "period"), TABLES)

@@ -189,10 +189,10 @@ RECORDS: dict[str, Wording] = {
     "file-overwritten": Wording(
         N_("This file is published as the record for {period}, and now holds another record"),
         N_(
-            "If it is a correction, name the file {name}. Otherwise give the new record its own file, and restore the published one: {command}"
+            "If it is a correction, {fix}. Otherwise give the new record its own file, and restore the published one: {command}"
         ),
         at_desk=N_("Submit the new record on its own, and leave the published one as it is"),
-        example="finance/ledger.csv | period=2026年2月 | name=2026-02.csv | command=git mv …",
+        example="finance/ledger.csv | period=2026年2月 | fix=请把文件改名为 2026-02.csv | command=git mv …",
     ),
     "period-overlap": Wording(
         N_("This ledger was not accepted because {period} overlaps the existing ledger for {other}"),

@@ -20,6 +20,7 @@ from generator.importer.recognise.columns.column_sums import (
     is_in_ratio,
     sums_to,
 )
+from generator.importer.recognise.columns.guessed_columns import take_likely
 from generator.importer.recognise.meanings.payment_states import (
     is_all_done,
     report_states,
@@ -161,7 +162,7 @@ def _map_enum_column(draft: BlockDraft, label: HeadingLabel) -> None:
             fitting.append(column)
     if len(fitting) == 1:
         column = fitting[0]
-        draft.take(label, column)
+        take_likely(draft, label, column)
         if column.role == "account":
             for row, text in draft.cells.texts(label).items():
                 draft.plan.cells[row, label.column] = text_cell(account_named(text))

@@ -5,11 +5,15 @@
 
 from __future__ import annotations
 
+from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.finding import Finding, Place, Severity
 from generator.core.values.item import Field
+from generator.core.values.names import names_in, readers_language
 from generator.read.formats.cells.normalise_label import normalise_label, without_brackets
 from generator.read.formats.cells.units import split_scale
 from generator.read.formats.money.currencies import split_at_currencies
+from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.heading_hints import (
     DEDUCTED,
@@ -64,7 +68,17 @@ def take_guesses(draft: BlockDraft) -> None:
         else:
             should_map = is_sole
         if should_map:
-            draft.take(label, column)
+            take_likely(draft, label, column)
+
+
+def take_likely(draft: BlockDraft, label: HeadingLabel, column: Field) -> None:
+    """Map a column to a field that its heading does not name exactly, and note that for the summary."""
+    draft.take(label, column)
+    name = names_in(readers_language()).column(column.name)
+    message = _("“{heading}” was read as “{column}”").format(heading=draft.heading(label), column=name)
+    hint = _("If that is wrong, change the heading")
+    note = Finding("sheet-column-filled", Place(draft.reporter.file), message, hint, Severity.WARNING)
+    draft.plan.findings.append(CellFinding(note, draft.reporter.sheet))
 
 
 def take_monthly_sum(draft: BlockDraft) -> None:
@@ -76,7 +90,7 @@ def take_monthly_sum(draft: BlockDraft) -> None:
     monthly = [label for label in numeric if is_monthly_sum(label) and _BENEFIT.search(label.text)]
     if len(monthly) != 1 or any(words.search(monthly[0].text) for words in (OTHER_TIME, OWN_COST, DEDUCTED)):
         return
-    draft.take(monthly[0], draft.vocabulary.schema.field_named(name))
+    take_likely(draft, monthly[0], draft.vocabulary.schema.field_named(name))
 
 
 def _likely(draft: BlockDraft, label: HeadingLabel, unmapped: set[str]) -> Field | None:

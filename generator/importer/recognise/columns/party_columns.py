@@ -33,7 +33,7 @@ def party_columns(grid: Grid, table: SheetTable, plan: ColumnPlan, vocabulary: V
             party_places.append((party, label.column))
     party_places.sort()
     names = {column_name(column) for _party, column in party_places}
-    why = _("the payee, handler and approver are not included in the public table")
+    why = _("payees, handlers and approvers are kept off the site, and stored only privately")
     skipped = []
     for cells in plan.skipped:
         is_party_column = cells.row is None and cells.column in names

@@ -113,10 +113,9 @@ class Admission:
         if suffix in _CODE_FORMATS or posixpath.basename(path) == LOG:
             return
         versions = self._layout.versions(placement.item)
+        mapped = partial(self._mapped_headings, path, placement.item)
         if placement.use is Use.RECORD:
-            record_columns = RecordColumns(
-                versions, self._layout, partial(self._mapped_headings, path, placement.item)
-            )
+            record_columns = RecordColumns(versions, self._layout, mapped)
             lines = file_lines(path, content, record_columns.has_column if versions[-1].is_document else None)
             columns = list(record_columns.of_people(lines))
             columns += cut_names(lines, versions[-1])
@@ -126,7 +125,9 @@ class Admission:
         else:
             lines = file_lines(path, content)
             columns = [column for column in people_columns(lines, _excuses_nothing) if column.is_list]
-            is_record = False
+            # A ledger whose name has no period is still a ledger, and not a list of people.
+            is_ledger = any(schema.is_ledger and suffix in schema.formats for schema in versions)
+            is_record = is_ledger and RecordColumns(versions, self._layout, mapped).is_of_item(lines)
         is_table = suffix in SHEET_FORMATS or (suffix == "yaml" and placement.is_content)
         headings = party_headings(lines, versions) if placement.is_content and is_table else []
         kind = PARTY_COLUMN if is_record else PERSON_LIST

@@ -183,7 +183,11 @@ class BlockDraft:
     def leave(self, label: HeadingLabel, why: str) -> None:
         """Ignore a column, and record ``why``."""
         self.release(label)
-        self.plan.skipped.append(SkippedCells(self.reporter.sheet, None, column_name(label.column), why))
+        heading = self.heading(label)
+        if heading == translate_message(HIDDEN):
+            heading = ""
+        column = column_name(label.column)
+        self.plan.skipped.append(SkippedCells(self.reporter.sheet, None, column, why, heading=heading))
 
     def heading(self, label: HeadingLabel) -> str:
         """Return a heading for use in a message, or a placeholder if it may be personal data."""

@@ -58,8 +58,8 @@ def extra_findings(
 ) -> Iterator[Finding]:
     """Yield an error for each extra column that cannot safely be ignored, and one warning for the rest.
 
-    ``present`` are the names of the fields that the file has. Empty columns are not reported. Columns for
-    office use, and those that the schema lists as ``unshown``, get no warning.
+    ``present`` are the names of the fields that the file has. Empty columns are not reported. Filing
+    references, signatures and the columns that the schema lists as ``unshown`` get no warning.
     """
     hushed = set(map(folded, schema.unshown))
     left_off = []
@@ -85,7 +85,7 @@ def extra_findings(
         elif holds := _bearing(name, written, schema):
             columns = join_list(field.name for field in schema.columns_of(present))
             yield Finding.of("header-unknown", extra.place, column=extra.shown, holds=holds, columns=columns)
-        elif not is_for_filing(name):
+        elif is_of_officers(name) or not is_for_filing(name):
             left_off.append(extra)
     if left_off:
         names = list(dict.fromkeys(extra.shown for extra in left_off))

@@ -15,7 +15,11 @@ def with_columns(heading: str, first: str, second: str) -> Resource:
 
 @pytest.mark.parametrize(
     ("column", "reminders"),
-    [("付款方式 微信 转账", []), ("经手人/领款人 甲 乙", ["extra-unshown"])],
+    [
+        ("付款方式 微信 转账", []),
+        ("经手人/领款人 甲 乙", ["extra-unshown"]),
+        ("approver Committee Committee", ["extra-unshown"]),
+    ],
 )
 def test_a_record_is_the_same_with_a_column_too_many(column: str, reminders: list[str]):
     record = with_columns(*column.split())
