@@ -188,7 +188,7 @@ class _ListFinder:
 
 
 def _scheme_line(name: str) -> list[str]:
-    return [f"Scheme: {name}" if name.isascii() else f"补贴项目：{name}"]
+    return [f"Scheme: {name}" if name.isascii() else f"补贴项目: {name}"]
 
 
 def _is_unlike_name(key: str, keys: Sequence[str]) -> bool:

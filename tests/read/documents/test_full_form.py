@@ -113,9 +113,7 @@ def test_a_new_short_form_filled_with_its_examples_has_no_error(tmp_path: Path, 
 
 
 def test_an_optional_field_of_a_form_is_read_once_it_is_filled_in(tmp_path: Path):
-    form = (
-        '名称: ""  # 可不填\n通过日期: {}  # 可不填，例如 2024-06-20\n条款:\n  - 不烧秸秆。\n'
-    )
+    form = '名称: ""  # 可不填\n通过日期: {}  # 可不填，例如 2024-06-20\n条款:\n  - 不烧秸秆。\n'
 
     assert found_in(tmp_path, RULES, form.format('""').encode()) == []
     assert found_in(tmp_path, RULES, form.format("2026-02-30").encode()) == ["2:通过日期:cell-type"]
