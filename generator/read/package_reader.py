@@ -53,7 +53,8 @@ from generator.read.folders.stored_files import (
     item_of_path,
     precedence,
 )
-from generator.read.formats.decode_text import CODE_PAGES, decode
+from generator.read.formats.decode_text import decode
+from generator.read.formats.text_encodings import CODE_PAGES
 from generator.read.formats.yaml_table import yaml_table
 from generator.read.registers.commitment_file import read_commitment, read_salt, with_schema_names
 from generator.read.registers.held_displays import with_holds

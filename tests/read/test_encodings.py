@@ -11,7 +11,7 @@ from generator.check.check_village import check_village
 from generator.core.values.resource import Package
 from generator.importer.documents.reading.text_source import SourceError, read_source
 from generator.importer.workbooks.open_file import open_workbook
-from generator.read.formats.decode_text import is_foreign
+from generator.read.formats.text_encodings import is_foreign
 from generator.read.package_reader import PackageReader
 from generator.render.readings.record_readings import Readings
 from tests.support.counties import county_at, lean, sample_config
@@ -30,6 +30,15 @@ def ledger(description: str, encoding: str) -> bytes:
 
 def test_a_new_record_with_a_tie_is_refused_at_its_line():
     assert errors_of(committed(ledger(TIED, "gbk"))) == [(3, "file-encoding")]
+
+
+def test_a_new_record_with_a_line_in_utf8_is_refused_at_its_garbled_cell():
+    content = ledger("修水渠的水泥和沙子", "gbk") + f"2026-10-12,{TIED},,5\n".encode()
+    record = committed(content)
+
+    checked = check_village(Package(record.village, (record,), (), ()), sample_config(), date(2026, 11, 5))
+
+    assert errors_of(checked.package.resources[0]) == [(4, "cell-characters-lost")]
 
 
 @pytest.mark.parametrize(

@@ -68,8 +68,9 @@ from generator.read.documents.document_yaml import (
 )
 from generator.read.folders.find_files import County
 from generator.read.folders.stored_files import format_of, record_stem
-from generator.read.formats.decode_text import decode, is_foreign
+from generator.read.formats.decode_text import decode
 from generator.read.formats.office.text_blocks import Block
+from generator.read.formats.text_encodings import is_foreign
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.tables.csv_file import encoding_finding
 from generator.subjects.rules.edition import RULES

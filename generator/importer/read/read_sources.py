@@ -26,7 +26,8 @@ from generator.importer.recognise.trial_sheets import TrialSheet
 from generator.importer.workbooks.open_file import holds_anything, open_workbook
 from generator.read.formats.cells.grid import Grid, Workbook
 from generator.read.formats.cells.row_words import Role
-from generator.read.formats.decode_text import decode_or_none, encoded_like, is_foreign
+from generator.read.formats.decode_text import decode_or_none, encoded_like
+from generator.read.formats.text_encodings import is_foreign
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.tables.csv_file import encoding_finding
 

@@ -54,7 +54,7 @@ from generator.importer.staging.register_entry import proposed_line
 from generator.importer.staging.table_csv import Row
 from generator.importer.staging.verdict import TableSums
 from generator.read.documents.document_yaml import named_field
-from generator.read.formats.decode_text import NAMES
+from generator.read.formats.text_encodings import NAMES
 from generator.read.grids.cell_findings import HIDDEN, CellFinding, SkippedCells, without_answered
 
 _MAX_ROWS_LISTED = 10

@@ -25,9 +25,9 @@ from generator.read.formats.cells.grid import (
     number_cell,
 )
 from generator.read.formats.cells.text_file import TextProblem, new_text, read_text_grid
-from generator.read.formats.decode_text import has_common_characters
 from generator.read.formats.office.zip_reader import UnpackError, ZipMembers
 from generator.read.formats.sheets.stale_formulas import without_stale_results
+from generator.read.formats.text_encodings import has_common_characters
 from generator.read.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, ReadingLimits
 from generator.read.formats.yaml_table import YamlTable, as_csv, read_yaml_table, size_problem, yaml_table
 from generator.read.grids.cell_findings import CellFinding

@@ -34,7 +34,7 @@ from generator.privacy.extractors.yaml_text import (
     scanned_table,
 )
 from generator.read.formats.csv_text import read_csv_cells, read_masks
-from generator.read.formats.decode_text import decode_or_none, readings, searchable_texts
+from generator.read.formats.decode_text import decode_or_none, possible_readings, searchable_texts
 from generator.read.formats.raw_runs import raw_runs
 from generator.read.formats.text_piece import (
     ENCODING,
@@ -168,7 +168,7 @@ class _FileExtractor:
             yield unreadable(FORMAT)
             yield from raw_runs(content)
         # No encoding decodes the whole file.
-        elif not readings(content):
+        elif not possible_readings(content):
             yield unreadable(ENCODING)
             yield from _lines_of_damaged(texts)
         elif len(texts) == 1:

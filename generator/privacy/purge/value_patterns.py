@@ -14,7 +14,8 @@ from functools import cache, cached_property
 from itertools import takewhile
 
 from generator.core.values.erased_marks import ERASED, erased_mark
-from generator.read.formats.decode_text import UTF_8, encoded_like, readings
+from generator.read.formats.decode_text import encoded_like, possible_readings
+from generator.read.formats.text_encodings import UTF_8
 
 REMOVED = ERASED
 # What people put between the digits of a number or the characters of a name.
@@ -166,7 +167,7 @@ def _code_page_texts(content: bytes) -> list[str]:
     """Return the readings of a text that is neither UTF-8 nor UTF-16, such as one in Big5."""
     if b"\0" in content:
         return []
-    return [text for encoding, text in readings(content) if encoding not in (UTF_8, *_BOMS)]
+    return [text for encoding, text in possible_readings(content) if encoding not in (UTF_8, *_BOMS)]
 
 
 def _unmarked_utf16(content: bytes) -> str | None:

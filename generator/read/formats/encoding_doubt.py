@@ -9,7 +9,8 @@ import codecs
 from typing import NamedTuple
 
 from generator.core.language import _, join_texts
-from generator.read.formats.decode_text import GB18030, NAMES, UTF_8, readings
+from generator.read.formats.decode_text import readings
+from generator.read.formats.text_encodings import GB18030, NAMES, UTF_8
 
 
 class EncodingDoubt(NamedTuple):

@@ -24,7 +24,8 @@ from generator.core.values.village import Village
 from generator.read.folders.source_file import SIZE_LIMIT
 from generator.read.formats.cells.text_file import null_line
 from generator.read.formats.csv_text import format_csv
-from generator.read.formats.decode_text import UTF_8, decode
+from generator.read.formats.decode_text import decode
+from generator.read.formats.text_encodings import UTF_8
 from generator.read.formats.yaml_table import YamlTable, as_csv, yaml_table
 from generator.read.tables.canonical_form import plain_columns, read_canonical
 from generator.read.tables.recent_tables import TableRequest, read_once

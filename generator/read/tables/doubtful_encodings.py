@@ -11,7 +11,8 @@ from generator.core.config.settings import Settings
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 from generator.read.folders.shown_files import ShownFiles
-from generator.read.formats.decode_text import is_foreign, readings
+from generator.read.formats.decode_text import readings
+from generator.read.formats.text_encodings import is_foreign
 from generator.read.tables.csv_file import encoding_finding
 
 

@@ -17,7 +17,13 @@ from generator.core.values.item import Field, TableSchema
 from generator.core.values.mapped_item import mapped_schema
 from generator.core.values.table import Table
 from generator.read.formats.cells.amounts import long_decimal, number_form
-from generator.read.formats.cells.damaged_text import CELL_LIMIT, FORMULA, UNSEEN, damage_of
+from generator.read.formats.cells.damaged_text import (
+    CELL_LIMIT,
+    FORMULA,
+    UNSEEN,
+    damage_of,
+    has_lost_characters,
+)
 from generator.read.formats.cells.date_orders import choice_of_dates
 from generator.read.formats.cells.quoting import is_long_number, quoted
 from generator.read.tables.column_parsers import ColumnParser
@@ -245,7 +251,11 @@ class TableReader:
 
     def _damage(self, field: Field, text: str, place: Place) -> Iterator[Finding]:
         """Yield a warning if a valid text looks mangled by a spreadsheet or another office program."""
-        if field.type == "string" and (code := damage_of(text, field)):
+        code = damage_of(text, field) if field.type == "string" else None
+        if code == "cell-characters-lost" and not has_lost_characters(text):
+            # Version 0.8 did not find this damage, so the publication log has no digest of the warning.
+            yield Finding.of(code, place, is_newer=True)
+        elif code:
             yield Finding.of(code, place)
 
     def _number_findings(self, field: Field, text: str, value: Any, place: Place) -> Iterator[Finding]:

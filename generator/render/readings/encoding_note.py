@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from generator.core.language import _
 from generator.core.values.resource import Resource
-from generator.read.formats.decode_text import WINDOWS_1252
+from generator.read.formats.text_encodings import WINDOWS_1252
 
 
 def encoding_note(resource: Resource, *, quotes_word: bool = True) -> str:

@@ -7,7 +7,8 @@ from random import Random
 import pytest
 
 from generator.privacy.purge.value_patterns import REMOVED, ValuePatterns
-from generator.read.formats.decode_text import decode_or_none, encoded_like, readings
+from generator.read.formats.cells.damaged_text import is_garbled
+from generator.read.formats.decode_text import decode_or_none, encoded_like, readings, searchable_texts
 from generator.read.formats.encoding_doubt import encoding_doubt
 from tests.support.privacy.leaks import leaks
 
@@ -90,26 +91,39 @@ def test_an_english_ledger_is_read_or_refused_but_never_misread(descriptions, en
     "text",
     [
         "name,votes\n杨勇,12\n赵敏,3\n",
-        "title: 村规民约\n",
         "# 公约\n\n一、扫路……！\n━━━━━━━━━━━━\n★☆ ① ② □□□\n",
     ],
 )
-def test_a_short_chinese_file_is_read(text):
-    assert texts_of(text.encode("gbk")) == [text]
+def test_a_short_chinese_file_is_refused_if_new_and_keeps_its_reading_if_published(text):
+    assert len(readings(text.encode("gbk"))) != 1
+    assert decode_or_none(text.encode("gbk")) == text
 
 
 @pytest.mark.parametrize(
     "content",
     [
         f"{CHINESE_HEADER}\n".encode() + "2026-10-02,水费,,1\n".encode("gbk"),
-        f"{CHINESE_HEADER}\n".encode("gbk") + "2026-10-02,水费,,1\n".encode(),
-        row("Café supplies").encode() + "2026-10-12,Grant of £500,500,\n".encode("cp1252"),
         row("路灯电费").encode().replace("费".encode(), "费".encode()[:2]),
     ],
-    ids=["GBK after UTF-8", "UTF-8 after GBK", "Windows-1252 after UTF-8", "a byte lost"],
+    ids=["GBK after UTF-8", "a byte lost"],
 )
 def test_a_damaged_file_has_no_reading(content):
     assert readings(content) == ()
+
+
+@pytest.mark.parametrize(
+    ("content", "pasted"),
+    [
+        (f"{CHINESE_HEADER}\n".encode("gbk") + "2026-10-02,水费,,1\n".encode(), "水费"),
+        (row("Café supplies").encode() + "2026-10-12,Grant of £500,500,\n".encode("cp1252"), "Café"),
+    ],
+    ids=["UTF-8 after GBK", "Windows-1252 after UTF-8"],
+)
+def test_a_line_of_utf8_in_another_file_is_a_garbled_cell_and_guards_see_its_text(content, pasted):
+    (text,) = texts_of(content)
+
+    assert sum(map(is_garbled, text.split(","))) == 1
+    assert any(pasted in searched for searched in searchable_texts(content))
 
 
 def test_a_tie_is_reported_with_its_line_and_encodings():

@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from generator.read.formats.cells.damaged_text import TRACE, has_lost_characters
+from generator.read.formats.cells.damaged_text import TRACE, has_lost_characters, is_garbled
 
 
 @pytest.mark.parametrize(
@@ -54,7 +54,27 @@ def test_a_lost_character_is_known(text: str):
         "ئۇيغۇر",
         "café",
         "3½ m²",
+        "学校",
+        "CAFÉ’s",
+        "“A” grade",
     ],
 )
 def test_a_question_and_a_rare_character_are_no_loss(text: str):
     assert not has_lost_characters(text)
+    assert not is_garbled(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "actual", "taken_for"),
+    [
+        ("Children’s day", "utf-8", "gb18030"),
+        ("水A", "utf-8", "gb18030"),
+        ("Café", "utf-8", "cp1252"),
+        ("垃圾清運", "cp950", "cp1252"),
+    ],
+)
+def test_a_text_in_the_wrong_encoding_is_garbled(text: str, actual: str, taken_for: str):
+    garbled = text.encode(actual).decode(taken_for)
+
+    assert is_garbled(garbled)
+    assert re.search(TRACE, garbled, re.MULTILINE)

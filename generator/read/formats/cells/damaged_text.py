@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import re
+from itertools import product
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
+from generator.read.formats.text_encodings import BIG5, CODE_PAGES, GB18030, UTF_8, WINDOWS_1252
 
 _HAN = "\u3400-\u4dbf\u4e00-\u9fff"
 # The replacement character and the private-use characters.
@@ -53,17 +55,22 @@ def spreadsheet_text(text: str) -> str:
     return f"'{text}" if _COMPUTED.match(text) else harmless(text)
 
 
-def _chinese_taken_for_gbk() -> str:
-    """Return the characters with which Chinese text in UTF-8 begins when it is read as GBK."""
-    pairs = (bytes((first, second)) for first in range(0xE4, 0xEA) for second in range(0x80, 0xC0))
-    return "".join(sorted({pair.decode("gbk", "ignore") for pair in pairs} - {""}))
+def _misread_beginnings() -> str:
+    """Return the characters with which a long sequence of UTF-8 begins when it is read as GB18030 or Big5."""
+    pairs = b"\n".join(map(bytes, product(range(0xE0, 0xF1), range(0x80, 0xC0))))
+    misread = pairs.decode(GB18030, "ignore") + pairs.decode(BIG5, "ignore")
+    return misread.replace("\n", "")
 
 
-# The prefilter for ``has_lost_characters``.
+# The prefilter for ``has_lost_characters`` and ``is_garbled``.
 TRACE = (
     rf"[{_LOST_CHARS}]|{_RUBBISH}|[{_HAN}]\?|\?[{_HAN}]|^\?+$"
-    rf"|[{_chinese_taken_for_gbk()}][{_HAN}]{{2}}|[\u00c0-\u00ff][\u0080-\u00ff\u0152-\u2122]"
+    rf"|[{_misread_beginnings()}][^\x00-\x7f]|[\u00c0-\u00ff][\u0080-\u00ff\u0152-\u2122]"
+    r"|^[\u0080-\u2122].[\u0080-\u2122]"
 )
+_ONLY_CHINESE = lazy_regex(f"[{_HAN}\u3000-\u303f\uff00-\uffef]{{2,}}")
+# The first character that has three bytes in UTF-8.
+_FIRST_LONG = "\u0800"
 _CERTAIN = lazy_regex(rf"[{_LOST_CHARS}]|{_RUBBISH}")
 _NON_ASCII_RUN = lazy_regex(r"[^\x00-\x7f]{3,}")
 # Pairs of the wrongly assumed encoding and the real encoding.
@@ -100,6 +107,35 @@ def _is_mojibake(text: str) -> bool:
             if is_whole and re.fullmatch(f"[{_HAN}\u3000-\u303f\uff00-\uffef]+", decoded):
                 return True
     return False
+
+
+def is_garbled(text: str) -> bool:
+    """Return whether a line of ``text`` was read in the wrong encoding: 姘磋垂, CafÃ© or ©U§£²M¹B."""
+    lines = [line for line in text.split("\n") if not line.isascii()]
+    return any(_was_utf8(line) or _was_chinese(line) for line in lines)
+
+
+def _was_utf8(line: str) -> bool:
+    for taken_for in CODE_PAGES:
+        original = _reread(line, taken_for, UTF_8)
+        if max(original, default="") >= _FIRST_LONG:
+            return True
+        # Two bytes are often valid UTF-8 by chance: 学校 gives ѧУ, and the É’ of CAFÉ’s gives ɒ.
+        if taken_for == WINDOWS_1252 and _reread(original, WINDOWS_1252, WINDOWS_1252):
+            return True
+    return False
+
+
+def _was_chinese(line: str) -> bool:
+    return any(_ONLY_CHINESE.fullmatch(_reread(line, WINDOWS_1252, actual)) for actual in (GB18030, BIG5))
+
+
+def _reread(text: str, taken_for: str, actual: str) -> str:
+    """Return what the bytes of ``text`` mean in the encoding ``actual``; "" if they are not valid there."""
+    try:
+        return text.encode(taken_for).decode(actual)
+    except UnicodeError:
+        return ""
 
 
 _MONTHS = "Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec"
@@ -148,7 +184,7 @@ def damage_of(text: str, field: Field) -> str | None:
     """Return the code of the doubt about a damaged ``text`` in the column ``field``, or None."""
     if is_mangled(text, field):
         return "cell-damaged"
-    return "cell-characters-lost" if has_lost_characters(text) else None
+    return "cell-characters-lost" if has_lost_characters(text) or is_garbled(text) else None
 
 
 def without_unseen(text: str) -> str:

@@ -14,7 +14,8 @@ from typing import TYPE_CHECKING
 
 from generator.core.values.size_limits import LIMITS, ReadLimits
 from generator.read.formats.cells.swallowed_rows import swallows_rows
-from generator.read.formats.decode_text import Decoded, decode_or_none, readings
+from generator.read.formats.decode_text import decode_or_none, readings
+from generator.read.formats.text_encodings import Decoded
 
 if TYPE_CHECKING:
     from _csv import Reader

@@ -1,0 +1,1 @@
+"""How earlier releases decoded the files that they published."""
