@@ -3,6 +3,15 @@
 A file's "stem" is its name without the suffix: a period and perhaps a "slug", as in 2026-03--east. A
 resource is "held back" if an error keeps it off the site, and "shown" once it has been published.
 
+Two independent facts decide where a resource appears: whether it has ``errors``, and whether it
+``is_outside_totals``. The other states follow from these, and cannot be set:
+
+    errors  outside totals  is_withheld  is_held_back  also
+    no      no              no           no
+    no      a public table  no           yes           is_uncounted
+    no      a list          no           no            is_unsummed
+    yes     any             yes          yes           is_uncounted or is_unsummed, as above
+
 In a ledger, a "book" is the money of one owner in one account. A "book set" is a run of files in which the
 same name means the same book: 2026-03--east and 2026-04--east are in the set "east". A period is "split" if
 several files divide one book by date. A "strand" keeps tables of different lengths apart where they cover
@@ -141,12 +150,9 @@ class Resource:
     filing: BookFiling = field(default=BookFiling())
     # The village's saved mapping for this file's headings, with the answers that all its ledgers share.
     mappings: tuple[ColumnMapping, ...] = ()
-    # Set for a plan or another body's table that was published before such files were refused. Its own
-    # page keeps its rows. Everything else treats it as held back, so that no figure counts it.
-    is_uncounted: bool = False
-    # Set for a published list of persons that is a plan, another body's, or in another currency.
-    # The list is displayed and expires as usual, but no figure adds its amounts.
-    is_unsummed: bool = False
+    # Set for a plan, another body's table or one in another currency, if it was published before such files
+    # were refused. The record keeps its page, but no figure counts it.
+    is_outside_totals: bool = False
     # Whether the stem may differ from what the file's name says, as for ferry.yml.
     is_named_freely: bool = field(default=False, compare=False, repr=False)
     # The encoding in which the file was read; "" if there is no readable file.
@@ -185,9 +191,17 @@ class Resource:
 
     def left_out_of_totals(self) -> Resource:
         """Return this published record, marked so that it keeps its page and no figure counts it."""
-        if self.item.is_private:
-            return replace(self, is_unsummed=True)
-        return replace(self, is_uncounted=True)
+        return replace(self, is_outside_totals=True)
+
+    @property
+    def is_uncounted(self) -> bool:
+        """Return whether this is a public table outside the totals. Only its own page shows its rows."""
+        return self.is_outside_totals and not self.item.is_private
+
+    @property
+    def is_unsummed(self) -> bool:
+        """Return whether this is a list of persons outside the totals. It is displayed as usual."""
+        return self.is_outside_totals and self.item.is_private
 
     def kept_apart(self, is_apart: bool) -> Resource:
         """Return this ledger with ``filing.is_kept_apart`` set or cleared."""
