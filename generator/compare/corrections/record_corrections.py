@@ -218,38 +218,37 @@ class _Moment:
             causes += self._states.causing_versions(self._moment, step, change)
         if any(not isinstance(meaning, TotalsChanged) for meaning in change.meanings) and change.rows:
             causes += (version for version in step.versions if version.reason)
+        of_sources = [version for key in change.sources for version in self._steps[key].versions]
         if not any(version.reason for version in (*step.versions, *causes)):
-            of_sources = (version for key in change.sources for version in self._steps[key].versions)
             causes += (version for version in of_sources if version.reason)
-        versions = self._with_edits_of_sources(step, change)
-        later = tuple(self._later_edits(step, change)) if correction.kind != CorrectionKind.REMOVED else ()
-        if later:
-            traced = with_commits(correction, (*versions, *later), self._read, step.earlier, causes)
+        for versions in self._histories(step, change, of_sources, correction.kind):
+            traced = with_commits(correction, versions, self._read, step.earlier, causes)
             if traced.edits:
-                return traced
-        return with_commits(correction, versions, self._read, step.earlier, causes)
+                break
+        return traced
 
-    def _later_edits(self, step: FileStep, change: RecordChange) -> Iterator[FileVersion]:
-        """Yield the commits that may have deleted a record's rows after they had moved to another file."""
-        is_regrouped = bool(change.sources or change.successors)
-        if not (is_regrouped and change.deletes_rows):
-            return
-        known = {version.commit.id for version in step.versions}
-        for sibling in self._steps.values():
-            subject = sibling.file.subject
-            if subject.name == change.subject.name and subject.period.overlaps(change.subject.period):
-                yield from (version for version in sibling.versions if version.commit.id not in known)
+    def _histories(
+        self, step: FileStep, change: RecordChange, of_sources: Sequence[FileVersion], kind: CorrectionKind
+    ) -> Iterator[Sequence[FileVersion]]:
+        """Yield the versions in which a record's rows may have been edited, the longer history first.
 
-    def _with_edits_of_sources(self, step: FileStep, change: RecordChange) -> Sequence[FileVersion]:
-        """Return a step's versions, with those in which its rows may have been edited in another file.
-
-        One commit may have a version of both files, as when it moves an entry from one to the other.
+        Rows may have been edited in the file that they came from, or deleted after they moved to another.
         """
-        if not (change.sources and (change.rows or change.meanings)):
-            return step.versions
-        of_sources = (version for key in change.sources for version in self._steps[key].versions)
-        others = (version for version in of_sources if version.blob and version not in step.versions)
-        return sorted((*others, *step.versions), key=lambda version: version.commit.position)
+        versions: Sequence[FileVersion] = step.versions
+        if change.sources and (change.rows or change.meanings):
+            # One commit may have a version of both files, as when it moves an entry from one to the other.
+            earlier = (version for version in of_sources if version.blob and version not in step.versions)
+            versions = sorted((*earlier, *versions), key=lambda version: version.commit.position)
+        if (change.sources or change.successors) and change.deletes_rows and kind != CorrectionKind.REMOVED:
+            known = {version.commit.id for version in step.versions}
+            later: list[FileVersion] = []
+            for sibling in self._steps.values():
+                subject = sibling.file.subject
+                if subject.name == change.subject.name and subject.period.overlaps(change.subject.period):
+                    later += (version for version in sibling.versions if version.commit.id not in known)
+            if later:
+                yield (*versions, *later)
+        yield versions
 
 
 def _reread(step: FileStep, change: RecordChange) -> Correction:
