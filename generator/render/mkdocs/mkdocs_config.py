@@ -15,6 +15,7 @@ from generator.core.language import _
 from generator.core.language.translate import lazy_messages
 from generator.core.values.finding import SetupError
 from generator.core.values.site import Site
+from generator.render.mkdocs.site_menu import TAB_TOPICS
 from generator.render.mkdocs.theme_folder import base_styles, place_theme, published_name
 from generator.render.templating.county_theme import CountyTheme
 from generator.render.templating.own_assets import PACKAGE_THEME
@@ -85,6 +86,7 @@ def complete_configuration(config: MkDocsConfig, settings: Settings, mkdocs_file
     )
     logo = mkdocs_file.logo and published_name(config.theme, mkdocs_file.logo)
     config.extra.update(
+        tab_topics=list(TAB_TOPICS),
         own_menu=mkdocs_file.menu,
         own_logo=logo,
         own_colour=mkdocs_file.colour,

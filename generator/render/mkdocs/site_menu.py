@@ -19,9 +19,10 @@ PASSING_ROBOTS = "noindex, noarchive, nosnippet"
 _OPEN = "\ufdd0"
 _CLOSE = "\ufdd1"
 PLACEHOLDER = re.compile(f"{_OPEN}([a-z]+){_CLOSE}")
-# Besides the first entry of a village's menu, partials/tabs.html shows the entries with these addresses.
 _SEARCH = "search/"
-_TABS = ("topics/finance/", "topics/welfare/", "topics/election/", "topics/rules/", _SEARCH)
+# The topics that partials/tabs.html shows between a village's home page and its search page.
+TAB_TOPICS = ("finance", "welfare", "election", "rules")
+_TABS = (*(f"topics/{topic}/" for topic in TAB_TOPICS), _SEARCH)
 
 
 def placeholder(gap: str) -> str:
