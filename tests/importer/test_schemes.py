@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.core.values.schemes import slug_of
+from generator.core.values.schemes import slug_of, spelt_name
 from tests.support.counties import written
 from tests.support.git.first_records import VILLAGE, NewCounty
 from tests.support.sample import ROOT
@@ -56,15 +56,24 @@ def test_a_list_takes_the_name_that_it_states(county: NewCounty, name, title, op
     assert f"第三季度 {expected}" in display(county, f"{title}\n{PAID}", *options, name=name)
 
 
-def test_a_given_slug_outranks_the_name_of_the_file_but_keeps_a_stated_title(county: NewCounty):
-    display(county, PAID, "--slug", "sheep", name="sheep_subsidy_Q3")
-    assert [path.stem for path in lists(county)] == ["2026Q3--sheep"]
+@pytest.mark.parametrize(
+    ("name", "title", "slug"),
+    [
+        ("sheep_subsidy_Q3", "", "sheep"),
+        ("list", "Goat subsidy\n", "goat"),
+        ("list", "scheme: Old-age allowance\n", "old-age"),
+    ],
+)
+def test_a_given_slug_is_the_address_of_a_list_with_a_latin_name(county: NewCounty, name, title, slug):
+    display(county, title + PAID, "--slug", slug, name=name)
 
-    titled = display(county, "Goat subsidy\n姓名,金额\n田某甲,70\n", "--slug", "goat")
-    built_in = display(county, "scheme: Old-age allowance\n姓名,金额\n向某乙,90\n", "--slug", "old-age")
+    assert [path.stem for path in lists(county)] == [f"2026Q3--{slug}"]
 
-    assert "第三季度 Goat subsidy：承诺已写好，姓名" in titled
-    assert "第三季度 高龄津贴：承诺已写好，姓名" in built_in
+
+def test_a_harmless_slug_does_not_hide_a_sensitive_name(county: NewCounty):
+    display(county, f"scheme: Cancer care\n{PAID}", "--slug", "goat")
+
+    assert [spelt_name(path.stem.partition("--")[2]) for path in lists(county)] == ["Cancer care"]
 
 
 def test_a_stored_scheme_keeps_the_name_that_its_file_gave_it(county: NewCounty):

@@ -274,8 +274,8 @@ def _given_slug(
 ) -> str:
     """Return the slug of a list that has a ``given`` one, and also names the scheme ``stated``.
 
-    A list's title is stored only in its slug. So another name that ``is_in_sheet`` is encoded after the given
-    slug, while a name that was only inferred from the file's name is dropped.
+    A list's title is stored only in its slug, so the given slug names the list. A name that ``is_in_sheet``
+    is encoded after that slug if it keeps the recipients off the site, or if no plain slug could spell it.
     """
     item = draft.item
     batch = item.batch_of(given)
@@ -293,7 +293,8 @@ def _given_slug(
     known = sheet.context.stored_slugs(draft.village, item)
     if is_label or with_name in known:
         return with_name
-    return with_name if is_in_sheet and given not in known else given
+    needs_name = item.withholds(stated) or not spelt_name(stated).isascii()
+    return with_name if is_in_sheet and needs_name and given not in known else given
 
 
 def _guarded(slug: str, draft: ParsedTable, sheet: SheetContext) -> str:
