@@ -16,6 +16,7 @@ from generator.compare.versions.public_versions import REGISTER_FILE
 from generator.core.config.config_reader import Section, section_of
 from generator.core.git.dated_commits import DatedCommit, import_commits
 from generator.core.git.init_repository import init_repository
+from generator.core.values.english_names import english_word
 from generator.core.values.resource import RegisterKind
 
 _STORY = "sample_history.yaml"
@@ -80,7 +81,8 @@ def _registers(files: Mapping[str, bytes], first: date, last: date) -> Iterator[
                 title, stem, _attempt, kind, _by, _reviewer, _reviewed, posted, *_rest = line.split(b",")
                 day = min(max(date.fromisoformat(posted.decode()), first), last)
                 record = _record_of(name.replace(REGISTER_FILE, f"{items[title]}/{stem.decode()}"))
-                lines.append((line, record, (day, record if kind.decode() == RegisterKind.CORRECTED else "")))
+                is_correction = english_word(kind.decode()) == english_word(RegisterKind.CORRECTED)
+                lines.append((line, record, (day, record if is_correction else "")))
             except (KeyError, ValueError):
                 lines.append((line, "", (first, "")))
         yield name, lines

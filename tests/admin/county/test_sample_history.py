@@ -57,6 +57,16 @@ def test_a_record_is_committed_when_it_was_posted_and_corrected(replayed: Path, 
     assert git_text(replayed, "log", "--format=%cs", "--", f"{VILLAGE}/{record}").split() == days
 
 
+@pytest.mark.parametrize(
+    ("village", "ledger"), [(VILLAGE, "2026-05.csv"), ("content/yunling/meiling", "2026-07.csv")]
+)
+def test_a_correction_and_its_register_line_share_a_commit(replayed: Path, village: str, ledger: str):
+    """Otherwise the site would list two corrections."""
+    commit = git_text(replayed, "log", "-1", "--format=%H", "--", f"{village}/finance/{ledger}").strip()
+
+    assert f"{village}/publications.csv" in git_text(replayed, "show", "--name-only", commit).splitlines()
+
+
 def test_the_demo_s_earlier_years_join_its_ledgers_without_a_finding(replayed: Path):
     ledgers = open_village(load_config(replayed), "qingshi").items["finance"]
 

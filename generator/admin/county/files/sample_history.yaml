@@ -27,7 +27,7 @@ corrections:
       - {now: ",612903.18,", was: ",613173.18,"}
   - file: content/yunling/meiling/finance/2026-07.csv
     day: "2026-09-02"
-    message: "Correct Meiling's July ledger\n\nCorrection-Reason: A villager noticed that the payment for 2500 kg of plums had not been entered"
+    message: "Correct Meiling's July ledger\n\nCorrection-Reason: The payment for 2500 kg of plums had not been entered"
     changes:
       - {now: "Operating income,44800.00", was: "Operating income,24800.00"}
       - {now: ",398656.40,", was: ",378656.40,"}
