@@ -54,7 +54,24 @@ def test_a_red_amount_is_a_reversal_or_an_ordinary_amount(clerk: Clerk):
 
     page = press(clerk, press(clerk, page, "第 6 行是冲销"), "是正常金额")
 
-    assert "1,150.00" in give(clerk, page, act="skip", file="账.xlsx").text
+    page = give(clerk, page, act="skip", file="账.xlsx")
+
+    assert "1,150.00" in page.text
+    assert "第 4 行（F4）：是正常金额" in page.text
+    assert "第 6 行（F6）：是冲销" in page.text
+
+
+def test_the_reviewer_reads_the_choice_made_for_each_red_amount(clerk: Clerk):
+    page = clerk.put_in("账.xlsx", marked_ledger(red="F3 F4 F6"))
+    page = press(clerk, press(clerk, page, "第 6 行是冲销"), "这 2 笔都是正常金额")
+
+    review = clerk.follow(hand_in(clerk, page))
+
+    assert re.findall(r"选了「(\w+)」：([^<\n]*)", review.html) == [
+        ("是正常金额", "第 3 行、第 4 行"),
+        ("是冲销", "第 6 行"),
+    ]
+    assert "看不准是不是冲销" not in review.text
 
 
 def test_the_reviewer_sees_every_hidden_row_and_the_sheet_s_row_of_a_red_refund(clerk: Clerk):
@@ -66,7 +83,7 @@ def test_the_reviewer_sees_every_hidden_row_and_the_sheet_s_row_of_a_red_refund(
 
     review = clerk.follow(hand_in(clerk, press(clerk, page, "这 2 行都公开")))
 
-    assert "第 4、6 行是隐藏的，却会公开出去。编制的人确认照收：第 4 行、第 6 行" in review.text
+    assert "第 4、6 行是隐藏的，或被筛选掉了，却会公开出去。编制的人确认照收：第 4 行、第 6 行" in review.text
     assert "第 5 行：这个数是红字" in review.text
     original = clerk.get(re.findall('href="([^"]*/original)"', review.html)[0]).text
     assert original.count("原表里是隐藏的") == 2

@@ -150,6 +150,7 @@ def review_of(
             rows,
             reminders_in(notes, shown),
             keeps_receipts=village.config.settings.receipts is not None,
+            today=today,
         ),
         text=new_record(location, content) if item.is_document else None,
         page=location.address if item.is_document else "",

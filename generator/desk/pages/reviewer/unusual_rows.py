@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from datetime import date
 
 from generator.core.language import _, pgettext, translate_term
 from generator.core.language.translate import translated_as
@@ -45,6 +46,7 @@ def unusual_in(
     reminded: Iterable[ClerkReminder],
     *,
     keeps_receipts: bool,
+    today: date,
 ) -> tuple[Unusual, ...]:
     """Return what is unusual in a table: reminders first, then payments by their amount."""
     remarks = list(_reminders(resource, rows))
@@ -58,6 +60,7 @@ def unusual_in(
     ]
     if summary is not None and rows:
         remarks += [Remark(index, text) for index, text in word_notes(resource).items()]
+        remarks += _after_today(summary.file, today)
         if keeps_receipts and resource.item.schema.name_of(ROLE):
             remarks += _without_receipt(_payments(summary.file), rows)
         remarks += _largest(summary, Ledger([summary.file]))
@@ -84,6 +87,15 @@ def _reminders(resource: Resource, rows: Sequence[RowCard]) -> Iterator[Remark]:
                 other = _("the row “{row}”").format(row=rows[indexes[int(line)]].key)
                 text = translated_as(text.replace(_("row {line}").format(line=line), other), text)
             yield Remark(index, text, request)
+
+
+def _after_today(file: LedgerFile, today: date) -> Iterator[Remark]:
+    for entry in file.entries:
+        table = entry.row.table
+        column = table.schema.name_of("date")
+        # An entry without a date counts as of the period's end, which may be after today.
+        if entry.day > today and column and table.column(column)[entry.row.index]:
+            yield Remark(entry.row.index, _("This entry is dated after today"), FixedReason.EXPLAIN.text)
 
 
 def _payments(file: LedgerFile) -> list[LedgerEntry]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from generator.check.arithmetic.balances import RunningBalance
@@ -20,6 +20,9 @@ _TITLES = {
     Role.PART: N_("Part of the entry above"),
     Role.OTHER: N_("Left out"),
 }
+# Both answers about a red amount make its row an entry. They differ in the amount's sign.
+ORDINARY = N_("It is an ordinary amount")
+REVERSAL = N_("It is a reversal")
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,15 +47,33 @@ def row_of(cell: str) -> int:
     return position[0] + 1 if position else 0
 
 
-def choices_made(upload: Upload, file: str, sheet: str) -> list[RowAnswer]:
+def choices_made(upload: Upload, file: str, sheet: str, tables: Iterable[ImportedTable]) -> list[RowAnswer]:
     """Return the answers about the rows of one sheet, from the top down."""
-    titles = answer_titles()
-    choices = [
-        RowAnswer(key[2], row_of(key[2]), titles[word])
-        for key, word in upload.rows.items()
-        if key[:2] == (file, sheet)
-    ]
+    roles = {key[2]: ANSWERS[word] for key, word in upload.rows.items() if key[:2] == (file, sheet)}
+    titles = {cell: _TITLES[role] for cell, role in roles.items()}
+    for cell, title in _sign_titles(upload, file, sheet, tables):
+        if roles.get(cell) is Role.ENTRY:
+            titles[cell] = title
+    choices = [RowAnswer(cell, row_of(cell), translate_message(title)) for cell, title in titles.items()]
     return sorted(choices, key=lambda choice: (choice.row, choice.cell))
+
+
+def _sign_titles(
+    upload: Upload, file: str, sheet: str, tables: Iterable[ImportedTable]
+) -> Iterator[tuple[str, str]]:
+    """Yield the cell and a title for each amount that is red and positive, or was made negative."""
+    for draft in (table.draft for table in tables):
+        amounts = {draft.item.schema.name_of(role) for role in ("income", "expense", "amount")}
+        for record in draft.records:
+            if (record.file, record.sheet) != (file, sheet):
+                continue
+            for name, column in draft.columns[record.block].items():
+                if name == record.red_column:
+                    yield cell_name(record.row, column), ORDINARY
+                elif name in amounts and record.cells[name].startswith("-"):
+                    cell = cell_name(record.row, column)
+                    if (file, sheet, cell) in upload.edits:
+                        yield cell, REVERSAL
 
 
 def row_parts(tables: Iterable[ImportedTable], row: int) -> list[tuple[str, str]]:

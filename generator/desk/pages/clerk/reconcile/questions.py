@@ -363,7 +363,7 @@ def _about_subtotals(upload: Upload, tab: Tab, table: ImportedTable) -> Iterator
     records = [
         record for record in table.draft.records if (record.file, record.sheet) == (tab.file, tab.sheet)
     ]
-    answered = {choice.row for choice in choices_made(upload, tab.file, tab.sheet)}
+    answered = {choice.row for choice in choices_made(upload, tab.file, tab.sheet, [table])}
     for finding in (
         cell_finding.finding for cell_finding in tab.findings if cell_finding.finding.code == "sheet-total"
     ):

@@ -136,7 +136,7 @@ def _answer_values(
     confirmed = [words for (topic, words), answer in upload.values.items() if (topic, answer) == CONFIRMATION]
     return {
         "answer_titles": answer_titles(tables),
-        "answered": choices_made(upload, *here) if here else [],
+        "answered": choices_made(upload, *here, tables) if here else [],
         "links": links,
         "confirmation": CONFIRMATION,
         "dropping": DROPPING,

@@ -5,18 +5,27 @@ Notes stay in the public history, so they give row numbers and headings, and nev
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator
 
-from generator.core.language import _, in_user_language, join_list, pgettext, translate_term
+from generator.core.language import (
+    _,
+    in_user_language,
+    join_list,
+    pgettext,
+    translate_message,
+    translate_term,
+)
 from generator.core.language.stored_notes import translatable_note
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.names import names_in
 from generator.desk.pages.views.mapping_view import has_heading
-from generator.desk.pages.views.row_choices import answer_titles, choices_made
+from generator.desk.pages.views.row_choices import ORDINARY, REVERSAL, answer_titles, choices_made
 from generator.desk.stores.import_cache import ImportedUpload
 from generator.desk.stores.uploads import Upload
 from generator.desk.submissions.submission_message import COLUMN, DECIDED, LEFT_OUT
 from generator.importer.import_results import ImportedTable
+from generator.importer.prove.marked_cells import RED_FIGURE
 from generator.importer.prove.reading_doubts import covered_rows
 from generator.importer.recognise.identity.sheet_wording import CONFIRMATION
 from generator.importer.recognise.identity.welfare_rows import SHOWING
@@ -131,24 +140,32 @@ def document_answers(table: ImportedTable, upload: Upload) -> Iterator[tuple[str
 
 def _row_notes(table: ImportedTable, upload: Upload) -> Iterator[tuple[str, str]]:
     """Yield notes on the rows of which the clerk said what they are, such as an entry or a subtotal."""
-    asked = {
-        (question.file or table.file, question.sheet, question.finding.place.line)
-        for question in table.answered
-    }
-    choices = [
-        choice
+    choices = {
+        (*sheet, choice.cell): choice
         for sheet in table.sheets
-        for choice in choices_made(upload, *sheet)
-        if (*sheet, choice.row) not in asked
-    ]
-    for word, title in answer_titles().items():
-        rows = [choice.row for choice in choices if choice.title == title]
-        if rows:
-            places = _joined_rows(rows)
-            text = _("The preparer chose “{answer}” for rows of the sheet ({count}): {places}")
-            kind = DECIDED if ANSWERS[word] is Role.ENTRY else LEFT_OUT
-            yield kind, text.format(count=len(rows), answer=title, places=places)
+        for choice in choices_made(upload, *sheet, [table])
+    }
+    ordinary, reversal = translate_message(ORDINARY), translate_message(REVERSAL)
+    rows_by_title: dict[str, set[int]] = defaultdict(set)
+    confirmed = []
+    asked = set()
     for question in table.answered:
+        sheet = (question.file or table.file, question.sheet)
+        choice = choices.get((*sheet, question.cell))
+        if question.finding.code == RED_FIGURE and choice and choice.title == ordinary:
+            rows_by_title[ordinary].update(row + 1 for row in covered_rows(question))
+        else:
+            confirmed.append(question)
+            asked.add((*sheet, question.finding.place.line))
+    for (file, sheet_name, _cell), choice in choices.items():
+        if choice.title in (ordinary, reversal) or (file, sheet_name, choice.row) not in asked:
+            rows_by_title[choice.title].add(choice.row)
+    left_out = {title for word, title in answer_titles().items() if ANSWERS[word] is not Role.ENTRY}
+    for title, rows in rows_by_title.items():
+        text = _("The preparer chose “{answer}” for rows of the sheet ({count}): {places}")
+        kind = LEFT_OUT if title in left_out else DECIDED
+        yield kind, text.format(count=len(rows), answer=title, places=_joined_rows(sorted(rows)))
+    for question in confirmed:
         # These questions quote only positions, so they may enter the public history.
         message, _hint = question.finding.translated()
         places = _joined_rows(row + 1 for row in covered_rows(question))
