@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import json
 from datetime import date
 
 import pytest
 
 from generator.render.answers.village_answers import item_answers
+from generator.render.search.answer_index import answers_file
 from generator.render.village.period.election_view import current_card, election_view
 from generator.render.village.period.table_warnings import public_warnings
 from tests.support.pages.drawing import SmallCounty, page_at
@@ -62,6 +64,18 @@ def test_the_home_page_s_fact_is_the_head_and_the_term(county: SmallCounty):
         "甲春当选主任|任期到2031年4月17日|liuhe/election/2026-04-18/",
         "甲春当选主任|任期已于2031年4月17日届满|liuhe/election/2026-04-18/",
     ]
+
+
+@pytest.mark.parametrize("year", [2025, 2026])
+def test_search_dates_each_fact_by_the_vote_that_has_it(county: SmallCounty, year: int):
+    vote(county, *TEAM, day=f"{year}-04-18")
+    vote(county, "委员 丁冬 当选", more="离任人: 丙秋\n", kind="补选", day="2026-09-05")
+
+    entries = json.loads(answers_file(county.book()).content)
+    shown = {entry["asked"][0]: entry.get("scope", "") + entry["sentence"] for entry in entries}
+
+    assert shown["委员得了多少票？"] == f"委员乙夏得60票（{year}年4月18日换届）。"
+    assert shown["谁是委员（据选举结果）？"] == f"{year}年4月18日换届，乙夏当选委员。"
 
 
 def test_a_later_vote_that_is_held_back_is_noted(county: SmallCounty):

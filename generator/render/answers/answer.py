@@ -99,7 +99,7 @@ class Answer(NamedTuple):
     asked: tuple[str, ...]
     # Can be read alone, because it has its unit and its time. It never takes a name from a list of persons.
     sentence: str
-    # The time from ``start`` to ``end``, in words.
+    # The time from ``start`` to ``end``, in words; "" if the facts have different dates.
     span: str
     start: date
     end: date

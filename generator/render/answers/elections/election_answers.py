@@ -215,7 +215,8 @@ def team_answer(village_data: VillageData, team: Team) -> Answer:
         asked=(_("Who was elected?"), *ASKED[ELECTED]),
         sentence=sentence,
         details=(*rest, *_earlier_winners(team), *map(_stop, standing_of(village_data, team))),
-        span=last.period.title,
+        # Several votes have no date in common, so each of their facts states its own.
+        span=last.period.title if first is last else "",
         start=first.period.start,
         end=last.period.end,
         source=join_statements(source_of(village_data, vote.resource) for vote in team.votes),
@@ -407,8 +408,8 @@ def _tallies(team: Team) -> Iterator[str]:
         later = (
             [translate_term(winner.round_name)] if winner.round_name != vote.rounds_by_date[0].name else []
         )
-        is_original = holder.is_current and vote is team.votes[0] and vote.may_be_general
-        yield qualified(text, later if is_original and is_of_committee(vote) else [dated_kind(vote)])
+        is_only_vote = len(team.votes) == 1 and holder.is_current and vote.may_be_general
+        yield qualified(text, later if is_only_vote and is_of_committee(vote) else [dated_kind(vote)])
 
 
 def _remarks(village_data: VillageData, team: Team, *, is_certain: bool) -> Iterator[str]:
