@@ -101,6 +101,7 @@ def _answer_words() -> dict[str, str]:
         "related": _("Related information"),
         "unanswered": _("No answer was found."),
         "inexact": _("No exact answer was found."),
+        "months": _("{first_name}–{last_name}"),
         "noNames": _("Names on lists are not searched here. To find a name, open its list."),
         "comma": pgettext("clauses", ", "),
         "whom": _("Who you can ask"),

@@ -243,6 +243,24 @@ def test_a_plain_question_gets_its_answer_first(
     assert answer in results[question][0].whole
 
 
+@pytest.mark.parametrize(
+    ("village", "question", "other_answer"),
+    [
+        ("qingshi", "今年光伏发电挣了多少", "60,000"),
+        ("qingshi", "中秋节慰问花了多少", "最大一笔"),
+        ("qingshi", "9月环境卫生花了多少", "8至9月"),
+        ("en/willow", "What were the office costs in September?", "July–September"),
+    ],
+)
+def test_the_answer_to_another_question_is_not_the_card(
+    page: Page, address: str, village: str, question: str, other_answer: str
+):
+    results = results_of(opened(page, f"{address}{village}/"), [question])
+
+    assert results[question]
+    assert other_answer not in "".join(page.locator("[data-answer]").all_inner_texts())
+
+
 def test_the_results_of_an_english_village_have_no_chinese(page: Page, address: str):
     results = results_of(opened(page, f"{address}en/willow/"), ["footbridge", "支出"])
 

@@ -1,11 +1,13 @@
 // Orders a village's answers, articles, rows and pages by the words that they share with a query, in any language.
 // It interprets no question, computes no figure and touches no page.
 //
-// A "token" is the stem of a Latin word, a number or one Chinese character. A "folded" text has a blank before each
-// token, so a phrase is found in it as a substring. A "term" is a word or phrase of the query, with its synonyms.
-self.cunwuRanking = function (tables, ignoredNames, plain) {
+// A "token" is the stem of a Latin word, a number, one Chinese character or a range of months. A "folded" text has a
+// blank before each token, so a phrase is found in it as a substring. A "term" is a word or phrase of the query, with
+// its synonyms. `monthRange` is the pattern for a range, so that "September" does not find "January–September".
+self.cunwuRanking = function (tables, ignoredNames, monthRange, plain) {
   "use strict";
-  var TOKEN = /([A-Za-z\u00c0-\u024f]+|\d+(?:[,.]\d+)*|[\u3400-\u9fff])/g, CHINESE = /^[\u3400-\u9fff]$/;
+  var TOKEN = new RegExp("(" + monthRange + "|" + /[A-Za-z\u00c0-\u024f]+|\d+(?:[,.]\d+)*|[\u3400-\u9fff]/.source + ")", "g");
+  var CHINESE = /^[\u3400-\u9fff]$/;
   var IGNORED = "-", WEAK = "~", LONGEST_PHRASE = 10, LONGEST_QUERY = 60;
   // How much a match counts: in the title or question, in the text, and in what surrounds the text.
   var FIELDS = [1, 0.8, 0.6];
@@ -15,6 +17,9 @@ self.cunwuRanking = function (tables, ignoredNames, plain) {
   var FOCUS = 0.25;
   // A result is exact if it has this share of the query. Results with less than the second share of the best are dropped.
   var EXACT = 0.7, LEAST = 0.5;
+  // The share of the query that an answer's own question must have to be the question asked, and what is added to the
+  // score of an answer to another question.
+  var ASKED = 0.5, ASIDE = -0.25;
   var entries = [], lineOf = new Map(), stems = new Map(), terms = new Map(), pinyin = null;
 
   function stemOf(word) {
@@ -87,7 +92,7 @@ self.cunwuRanking = function (tables, ignoredNames, plain) {
     var matches = entries.map(matchOf.bind(null, forms)), count = matches.filter(Boolean).length;
     // Rare words count more, but not so much more that they outweigh the rest of the query.
     var weight = Math.sqrt(Math.log(2 + entries.length / (count || 20))) * (line.mark === WEAK ? 0.3 : 1);
-    var term = { matches: matches, count: count, weight: weight, isWeak: line.mark === WEAK, pattern: anyOf(line.words.concat(phrase)) };
+    var term = { forms: forms, matches: matches, count: count, weight: weight, isWeak: line.mark === WEAK, pattern: anyOf(line.words.concat(phrase)) };
     terms.set(phrase, term);
     return term;
   }
@@ -117,12 +122,14 @@ self.cunwuRanking = function (tables, ignoredNames, plain) {
   }
 
   function termsOf(query) {
-    var tokens = tokensOf(query).slice(0, LONGEST_QUERY), found = new Set();
+    var tokens = tokensOf(query).slice(0, LONGEST_QUERY), found = new Map();
     for (var at = 0, size; at < tokens.length; at += size) {
       size = isPair(tokens, at) ? 2 : listedSize(tokens, at) || 1;
-      if (!isIgnored(phraseAt(tokens, at, size))) found.add(termOf(phraseAt(tokens, at, size)));
+      // Two synonyms are one term, or their meaning would count twice.
+      var phrase = phraseAt(tokens, at, size), meaning = lineOf.get(phrase) || phrase;
+      if (!isIgnored(phrase) && !found.has(meaning)) found.set(meaning, termOf(phrase));
     }
-    return Array.from(found);
+    return Array.from(found.values());
   }
 
   // The listed Chinese words by their pinyin, and a pattern for those spellings.
@@ -167,7 +174,15 @@ self.cunwuRanking = function (tables, ignoredNames, plain) {
     return sum / weights;
   }
 
-  // Returns the results, best first; whether the first has nearly all words of the query; and the terms, for `marksIn`.
+  // Whether entry `n` is about what was asked, and does not just mention it. It may lack only words that no entry has.
+  function isAbout(n, subjects) {
+    var known = subjects.filter(function (term) { return term.count; });
+    var share = meanOf(known, function (term) { return Number(matchOf(term.forms, { fields: entries[n].fields.slice(0, 1) }) > 0); });
+    return share >= ASKED && known.every(function (term) { return term.matches[n]; });
+  }
+
+  // Returns the results, best first; whether the first has nearly all words of the query, and whether it answers
+  // another question; and the terms, for `marksIn`.
   function search(query, isCurrent) {
     var wanted = termsOf(query);
     if (!wanted.some(function (term) { return term.count; })) wanted = termsOf(fromPinyin(query));
@@ -176,13 +191,15 @@ self.cunwuRanking = function (tables, ignoredNames, plain) {
     entries.forEach(function (entry, n) {
       if (!isCurrent(entry.result) || !subjects.some(function (term) { return term.matches[n]; })) return;
       var match = meanOf(wanted, function (term) { return term.matches[n]; });
-      scored.push({ n: n, score: match * (1 + entry.bonus + FOCUS * focusOf(entry, wanted)) });
+      var isAside = Boolean(entry.result.answer) && !isAbout(n, subjects);
+      scored.push({ n: n, isAside: isAside, score: match * (1 + entry.bonus + (isAside ? ASIDE : 0) + FOCUS * focusOf(entry, wanted)) });
     });
     scored.sort(function (one, other) { return other.score - one.score || one.n - other.n; });
     var best = scored[0], kept = scored.filter(function (hit) { return hit.score >= LEAST * best.score; });
     return {
       results: kept.map(function (hit) { return entries[hit.n].result; }),
       isExact: Boolean(best) && meanOf(subjects, function (term) { return Number(term.matches[best.n] > 0); }) >= EXACT,
+      isAside: Boolean(best) && best.isAside,
       terms: subjects
     };
   }

@@ -87,7 +87,7 @@
     return !(result.answer && result.answer.until < cunwuToday());
   }
 
-  // The best result is a card if it is an answer that has the words of the query. If nothing has them, the page says
+  // The best result is a card if it is an answer to the query. If nothing has the query's words, the page says
   // so and gives a phone number, but only when the whole index has been read.
   function reply() {
     var query = input.value.trim(), isOver = Boolean(query) && isLoaded && !failed;
@@ -95,7 +95,7 @@
     var total = found.results.length, first = found.results[0], isDeclined = isOver && !found.isExact;
     drawn.splice(0).forEach(function (element) { element.remove(); });
     document.querySelectorAll("[data-unasked]").forEach(function (element) { element.hidden = Boolean(query); });
-    if (found.isExact && first.answer) {
+    if (found.isExact && !found.isAside && first.answer) {
       put(cunwuCard(first.answer, first.base, first.place, words, make), count);
       found.results.shift();
       if (total > 1) put(make("h2", "", null, words.also), list);
@@ -211,7 +211,8 @@
     var data = [get("../../search/words.json"), get("0.json", ""), get("answers.json", "")];
     var scripts = [loadScript("assets/ranking.js"), loadScript("assets/cards.js"), loadTraditional()];
     return Promise.all(data.concat(scripts)).then(function (files) {
-      ranking = cunwuRanking(files[0], words.names, plain);
+      var monthRange = say(words.months, { first: "\\d+", last: "\\d+", first_name: "[A-Za-z]+", last_name: "[A-Za-z]+" });
+      ranking = cunwuRanking(files[0], words.names, monthRange, plain);
       return Promise.all([loadRest(addSource("../", files[1], files[2]), files[1], 1)].concat(files[1].offices.map(loadOffice)));
     }).then(function (loaded) {
       loaded.slice(1).filter(Boolean).forEach(function (office) { addSource.apply(null, office); });
