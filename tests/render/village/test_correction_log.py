@@ -9,7 +9,7 @@ import pytest
 
 from generator.compare.changes.rows.redaction import without_texts
 from generator.render.village.compared_values import balance_value
-from tests.support.pages.corrections import RIGHT, ROWS, Corrections, compared_lines, words
+from tests.support.pages.corrections import LINE, RIGHT, ROWS, Corrections, compared_lines, words
 
 pytestmark = pytest.mark.slow
 
@@ -26,6 +26,10 @@ def county(tmp_path: Path) -> Corrections:
 
 def headlines(page: str) -> list[str]:
     return [words(text).strip() for text in re.findall("<h3[^>]*>(.*?)</h3>", page)]
+
+
+def quoted_in(page: str) -> str:
+    return words(" ".join(text for _tag, text in re.findall(r"<(\w+)[^>]* data-quote>(.*?)</\1>", page)))
 
 
 def topics(page: str) -> list[str]:
@@ -93,8 +97,23 @@ def test_a_correction_offers_no_name_for_sharing(county: Corrections):
     county.records.commit("2026-10-12", "更正\n\n更正原因: 付王建国修渠款写反了\n")
     page = county.content(PAGE)
 
-    quoted = words(" ".join(text for _tag, text in re.findall(r"<(\w+)[^>]* data-quote>(.*?)</\1>", page)))
+    quoted = quoted_in(page)
 
     assert "王建国" in headlines(page)[0]
     assert "金额有改动" in quoted
     assert "王建国" not in quoted
+
+
+def test_a_rule_s_correction_offers_its_article_for_sharing_but_no_former_wording(county: Corrections):
+    rules = "名称: 村规民约\n通过日期: 2026-07-18\n条款:\n"
+    rules += "- {{条: 1, 标题: 清洁庭院, 内容: {}各户打扫门前院坝和排水沟，垃圾分类投放。}}\n"
+    county.county.register(LINE, LINE.replace("财务收支,2026-09", "village_rules,2026"))
+    county.county.put("village_rules/2026.yaml", rules.format("每周五"))
+    county.records.commit("2026-10-02")
+    county.county.put("village_rules/2026.yaml", rules.format("每周六"))
+    county.records.commit("2026-10-12", SWAPPED)
+
+    quoted = quoted_in(county.content(PAGE))
+
+    assert "第一条" in quoted
+    assert "每周五" not in quoted

@@ -49,7 +49,7 @@ def test_a_kind_has_its_total_its_highest_month_and_its_largest_entries(county):
 
     assert (view.title, view.total, view.span) == ("维修养护花了多少", 1200, "2026年7至9月")
     assert [column.figure for column in view.periods.columns] == ["900.00", "300.00", "0.00"]
-    assert (view.periods.title, view.peak_entry) == ("7月花得最多", "最大一笔：修渠")
+    assert (view.periods.title, view.peak_entry) == ("7月花得最多", "最大一笔：修渠（900 元）")
     assert [row.label for row in view.largest] == ["修渠", "修泵"]
 
 

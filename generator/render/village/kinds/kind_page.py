@@ -21,7 +21,14 @@ from generator.render.data.ledger_summary import LedgerSummary
 from generator.render.data.village_data import VillageData
 from generator.render.guides.question_panel import question_line
 from generator.render.parts.links import ListLink
-from generator.render.parts.number_text import YUAN, in_unit, join_sentences, money_text, plain_amount
+from generator.render.parts.number_text import (
+    YUAN,
+    in_unit,
+    join_sentences,
+    money_text,
+    plain_amount,
+    qualified,
+)
 from generator.render.parts.place_names import place_name
 from generator.render.renderer import Renderer
 from generator.render.templating.page_styles import page_style
@@ -145,7 +152,7 @@ def kind_view(village_data: VillageData, kind: MoneyKind) -> KindView:
         others_url=f"{year.bill.url}#kinds",
         plan=kind_plan(village_data, kind, year),
         periods=periods,
-        peak_entry=_("Largest entry: {label}").format(label=peak.label) if peak else "",
+        peak_entry=_peak_text(peak) if peak else "",
         years=year_chart(village_data, kind, partial(_year_link, village_data, kind)),
         own=_own_figures(village_data, kind),
         largest_title=_("Largest entries, {span}").format(span=listed_span),
@@ -203,6 +210,11 @@ def _period_entries(village_data: VillageData, period: Period) -> _Entries:
         for summary in kind_period.summaries
     ]
     return _entries_by_kind(village_data, summaries)
+
+
+def _peak_text(entry: BillRow) -> str:
+    """Return the entry with its own amount, because the chart prints the period's total just below."""
+    return qualified(_("Largest entry: {label}").format(label=entry.label), [entry.figure])
 
 
 def _largest_in(village_data: VillageData, kind: MoneyKind, period: Period) -> BillRow | None:
