@@ -37,7 +37,7 @@ def test_a_list_on_display_is_passed_on_without_any_name(page: Page, address: st
 @pytest.mark.parametrize(
     ("url", "expected", "untold"),
     [
-        ("qingshi/year/2026/payments/#k0", ("工程建设", "1至9月", "4笔", "159,900"), "447,634"),
+        ("qingshi/year/2026/payments/#kfd3540", ("工程建设", "1至9月", "4笔", "159,900"), "447,634"),
         (f"{RULES}#a10", ("第十条", "少办酒席", "2026年版"), "第一条"),
     ],
 )

@@ -13,7 +13,7 @@ from generator.core.language import _
 from generator.core.values.table import ZERO
 from generator.render.data.ledger_summary import LedgerSummary, category_labels
 from generator.render.parts.number_text import ledger_figure
-from generator.render.village.year.bill_parts import category_name, share_of
+from generator.render.village.year.bill_parts import category_keys, category_name, share_of
 from generator.subjects.finance.rows import LedgerEntry
 
 # Any further categories share the last bar.
@@ -21,14 +21,14 @@ _MOST_BARS = 6
 
 
 class CategoryBar(NamedTuple):
-    """A category's sum. Its entries have the class "k" followed by ``number``, and ``url`` is its page."""
+    """A category's sum. Its entries have the class "k" followed by ``key``, and ``url`` is its page."""
 
     label: str
     figure: str
     percent: int
     tone: str
     url: str
-    number: int
+    key: str
 
 
 class BillBars:
@@ -55,28 +55,27 @@ class BillBars:
         self._named = list(zip(entries, names, strict=True))
         sums = _sums_by_name(self._named)
         ranked = sorted(sums, key=sums.__getitem__, reverse=True)
-        self._numbers = {name: min(rank, _MOST_BARS - 1) for rank, name in enumerate(ranked)}
+        self._keys = category_keys(ranked, _MOST_BARS)
         self.of_all = tuple(self._bars(sums))
 
-    def numbered_entries(self) -> Iterator[tuple[LedgerEntry, int]]:
-        """Yield each entry with the number of its bar."""
+    def keyed_entries(self) -> Iterator[tuple[LedgerEntry, str]]:
+        """Yield each entry with the key of its bar."""
         for entry, name in self._named:
-            yield entry, self._numbers[name]
+            yield entry, self._keys[name]
 
-    def of_owners(self, names: Container[str]) -> list[tuple[int, str, int, str]]:
-        """Return the number, label, percentage and figure of some owners' part of each bar."""
+    def of_owners(self, names: Container[str]) -> list[tuple[str, str, int, str]]:
+        """Return the key, label, percentage and figure of some owners' part of each bar."""
         owner_entries = [(entry, name) for entry, name in self._named if entry.book.owner.name in names]
         return [
-            (bar.number, bar.label, bar.percent, bar.figure)
-            for bar in self._bars(_sums_by_name(owner_entries))
+            (bar.key, bar.label, bar.percent, bar.figure) for bar in self._bars(_sums_by_name(owner_entries))
         ]
 
     def _bars(self, sums: dict[str, Decimal]) -> Iterator[CategoryBar]:
-        names_by_bar: dict[int, list[str]] = {}
+        names_by_bar: dict[str, list[str]] = {}
         for name in sorted(sums, key=sums.__getitem__, reverse=True):
-            names_by_bar.setdefault(self._numbers[name], []).append(name)
+            names_by_bar.setdefault(self._keys[name], []).append(name)
         whole = sum((value for value in sums.values() if value > 0), ZERO)
-        for number, names in sorted(names_by_bar.items(), key=lambda bar: len(bar[1])):
+        for key, names in sorted(names_by_bar.items(), key=lambda bar: len(bar[1])):
             value = sum((sums[name] for name in names), ZERO)
             if len(names) == 1:
                 label = category_name(names[0])
@@ -85,7 +84,7 @@ class BillBars:
                 label = _("{count} others").format(count=len(names))
                 url = ""
             yield CategoryBar(
-                label, ledger_figure(value, self._unit), share_of(value, whole), self._tone, url, number
+                label, ledger_figure(value, self._unit), share_of(value, whole), self._tone, url, key
             )
 
 

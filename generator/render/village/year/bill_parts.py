@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
+from hashlib import sha256
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -215,6 +216,16 @@ def previous_balance(village_data: VillageData, first: LedgerSummary) -> Village
     earlier = [] if first.resource.position else previous(village_data, first.resource)
     summary = village_data.summaries.get(earlier[0].path) if len(earlier) == 1 else None
     return VillageBalance() if summary is None else balance_of([summary])
+
+
+def category_keys(ranked: Sequence[str], most: int) -> dict[str, str]:
+    """Return each category's key for links. There are at most ``most`` keys; the last is shared by the rest.
+
+    A key is a digest of its categories' names, so a correction cannot make a link open another category.
+    """
+    groups = [[name] for name in ranked[: most - 1]]
+    groups.append(sorted(ranked[most - 1 :]))
+    return {name: sha256("\n".join(group).encode()).hexdigest()[:6] for group in groups for name in group}
 
 
 def category_name(category: str) -> str:

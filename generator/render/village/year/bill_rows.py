@@ -1,8 +1,8 @@
 """Describes the rows of a ledger of money, so that styles and bill.js can show them as a list of entries.
 
 The table keeps the order of its file, in which the balances run. A row's classes say the rest: money "came"
-or "went", is a "reversal", is "apart" from the two sums, was "moved" between accounts, or belongs to bar
-"k0". An opening balance is "kept", and is "away" until a reader asks for it.
+or "went", is a "reversal", is "apart" from the two sums, was "moved" between accounts, or belongs to a bar
+("k" and its key). An opening balance is "kept", and is "away" until a reader asks for it.
 """
 
 from __future__ import annotations
@@ -51,8 +51,8 @@ class BillRows:
         self._classes = {file.resource.path: _row_classes(file, apart, anchors) for file in files}
         counted = (entry for file in files for entry in file.counted(with_passing=sums.is_neutral))
         bars = BillBars(self._summary, counted, kind_url)
-        for entry, number in bars.numbered_entries():
-            self._classes[entry.row.resource.path][entry.row.index] += f" k{number}"
+        for entry, key in bars.keyed_entries():
+            self._classes[entry.row.resource.path][entry.row.index] += f" k{key}"
         self.bars = bars.of_all
         self.has_chart = bars.are_useful
         self.owner_bars = {anchor: bars.of_owners(names) for anchor, names in anchors.items()}

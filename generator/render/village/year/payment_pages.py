@@ -1,6 +1,7 @@
 """Every payment of a year, the largest first.
 
-There is one listing. An anchor such as ``#k3`` makes the style sheet hide the rows of all other kinds.
+There is one listing. An anchor such as ``#k3fa9c2`` makes the style sheet hide the rows of all other kinds.
+The style sheet cannot know the anchors, so it matches a kind with its rows by a numbered class.
 """
 
 from __future__ import annotations
@@ -32,7 +33,7 @@ from generator.render.parts.number_text import join_sentences, ledger_figure, mo
 from generator.render.parts.pagination import part_url
 from generator.render.renderer import Renderer
 from generator.render.templating.escaping import escape_html
-from generator.render.village.year.bill_parts import category_name
+from generator.render.village.year.bill_parts import category_keys, category_name
 from generator.render.village.year.ledger_year import (
     LedgerYear,
     category_sums,
@@ -61,6 +62,7 @@ class PaymentKind:
     """Payments that can be shown alone: their anchor, and the numbers of the pages that hold any."""
 
     anchor: str
+    css_class: str
     title: str
     count: int
     total: str
@@ -98,7 +100,10 @@ class YearPayments:
             village_data, [summary.resource for summary in year.summaries]
         )
         sums = category_sums(year.summaries, is_income=False) if self.payments else []
-        self._anchors = {name: f"k{min(rank, _MOST_KINDS - 1)}" for rank, (name, _sum) in enumerate(sums)}
+        keys = category_keys([name for name, _sum in sums], _MOST_KINDS)
+        self._anchors = {name: f"k{key}" for name, key in keys.items()}
+        anchors = dict.fromkeys(self._anchors.values())
+        self._classes = {anchor: f"k{rank}" for rank, anchor in enumerate(anchors)}
         self._guests = {
             row
             for row, payment in enumerate(self.payments)
@@ -107,7 +112,7 @@ class YearPayments:
         self.kinds = {kind.anchor: kind for kind in self._kinds()}
 
     def _kinds(self) -> Iterator[PaymentKind]:
-        rows: dict[str, list[int]] = {anchor: [] for anchor in self._anchors.values()}
+        rows: dict[str, list[int]] = {anchor: [] for anchor in self._classes}
         for row, payment in enumerate(self.payments):
             rows[self._anchors[payment.kind]].append(row)
         rows[GUESTS] = sorted(self._guests)
@@ -119,7 +124,7 @@ class YearPayments:
             total = money_text(sum((self.payments[row].amount for row in kind_rows), ZERO)) if names else ""
             pages = tuple(dict.fromkeys(row // ROWS_PER_PAGE + 1 for row in kind_rows))
             title = join_list(names) or _("Entries that mention hospitality")
-            yield PaymentKind(anchor, title, len(kind_rows), total, pages)
+            yield PaymentKind(anchor, self._classes.get(anchor, ""), title, len(kind_rows), total, pages)
 
     def kind_url(self, anchor: str) -> str:
         """Return the address that shows the largest payments of one kind; "" if it has none."""
@@ -266,13 +271,14 @@ class YearPayments:
         for row in rows:
             payment = self.payments[row]
             is_guests = row in self._guests
+            css_class = self._classes[self._anchors[payment.kind]]
             notes = self._notes(payment) if is_guests or payment.amount >= LARGE else ""
             if payment.is_reversed:
                 notes += f"<br>{escape_html(_('This payment was later reversed in full'))}"
             elif payment.caution:
                 notes += f"<br>{escape_html(payment.caution)}"
             lines.append(
-                f'<a class="{self._anchors[payment.kind]}{" g" * is_guests}" href="{home}{payment.url}">'
+                f'<a class="{css_class}{" g" * is_guests}" href="{home}{payment.url}">'
                 f"{escape_html(payment.label)} <b>{ledger_figure(payment.amount)}</b> "
                 f"<small>{payment.day_text} {names[payment.kind]}{notes}</small></a>"
             )

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from decimal import Decimal
 
 from generator.render.renderer import Renderer
 from generator.render.village.year.month_bill import month_bill
+from generator.render.village.year.payment_pages import year_payments
 from generator.render.village_site import record_site
 from tests.support.pages.drawing import SmallCounty
 from tests.support.pages.parsing import Parsed, squeeze
@@ -52,6 +54,18 @@ def test_the_sum_has_a_line_for_a_loan_and_for_a_transfer_that_left(county: Smal
         ("内部转出净额", -1, 700),
         ("月底有", 0, 10770),
     ]
+
+
+def test_a_link_to_a_category_outlasts_a_correction_that_changes_its_rank(county: SmallCounty):
+    links = []
+    for repair in (2300, 1100):
+        bill(county, *OPENINGS, f"02,修渠,银行,维修养护,,{repair}", "05,清运,银行,环境卫生,,1250")
+        filters = re.findall(r'data-only="(\S+)"[^>]*><span class="t">(\w+)', first_page(county))
+        payments = year_payments(county.book(), 2026)
+        links.append((dict(filters), {kind.anchor: kind.title for kind in payments.kinds.values()}))
+
+    assert links[0] == links[1]
+    assert [sorted(titles.values()) for titles in links[0]] == [["环境卫生", "维修养护"]] * 2
 
 
 def test_the_bars_add_up_to_net_spending(county: SmallCounty):

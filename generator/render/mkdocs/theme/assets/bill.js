@@ -51,7 +51,7 @@
     }).sort(function (a, b) { return a[0] - b[0] || a[1] - b[1]; }).map(function (pair) { return filed[pair[1]]; });
   }
 
-  // A filter is named after the first word of its selector, such as "went" or "k0".
+  // A filter is named after the first word of its selector, such as "went" or "k3fa9c2".
   function nameOf(selector) {
     return /\w+/.exec(selector)[0];
   }

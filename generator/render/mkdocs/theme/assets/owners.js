@@ -31,8 +31,8 @@ window.cunwuOwners = function (listEntries) {
     });
   }
 
-  function ownerBar(number, label, percent, figure) {
-    var bar = document.querySelector('#went [data-only=".k' + number + '"]').cloneNode(true);
+  function ownerBar(key, label, percent, figure) {
+    var bar = document.querySelector('#went [data-only=".k' + key + '"]').cloneNode(true);
     bar.querySelector(".t").textContent = label;
     bar.querySelector("b").textContent = figure;
     bar.querySelector("rect").setAttribute("width", percent + "%");
