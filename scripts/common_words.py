@@ -8,7 +8,7 @@ from __future__ import annotations
 import sys
 from pathlib import Path
 
-TARGET = Path(__file__).parents[1] / "generator/read/formats/cells/common_words.txt"
+TARGET = Path(__file__).parents[1] / "generator/core/names/common_words.txt"
 HEAD = "# Words of two characters from the dictionary of jieba, copyright (c) 2013 Sun Junyi, MIT licence.\n"
 LEAST_COUNT = 60
 

@@ -24,8 +24,8 @@ from pathlib import Path
 from generator.core.config.settings import lists_folder
 from generator.core.git.init_repository import author_options, init_repository
 from generator.core.git.remote.remote_sync import MAIN, push_address
+from generator.ocr.reader import KNOWN_MODELS
 from generator.publish.sync.carry_along import lists_address
-from generator.read.formats.ocr.reader import KNOWN_MODELS
 
 ROOT = Path(__file__).resolve().parents[1]
 NAME = "cunwu-desk"

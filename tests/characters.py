@@ -11,7 +11,7 @@ from pathlib import Path
 ROOT = Path(__file__).parents[1]
 TRADITIONAL = ROOT / "generator/render/mkdocs/theme/assets/traditional.js"
 IN_NAMES = ROOT / "generator/read/formats/cells/traditional.txt"
-SYLLABLES = ROOT / "generator/read/formats/pinyin.txt"
+SYLLABLES = ROOT / "generator/core/names/pinyin.txt"
 # Characters of place names that GB 2312 lacks.
 PLACES = (
     "塆垟塅塝坜垅堽埇岽峁崀溇漖磜磡箐簕苳埗墈塱圐圙峃嵝崾岘汫浛滧湴漈瀼甪畲碶磙禤稔笪箬篢苴荥莒葑蔀蓥藠袁"

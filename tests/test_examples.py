@@ -70,7 +70,7 @@ def test_every_code_has_exactly_one_home():
     ]
 
     on_request = ["frictionless-schema", "frictionless-table"]  # tests/commands/test_check_frictionless.py
-    of_links = ["link-unknown"]  # tests/check/books/test_links.py
+    of_links = ["link-unknown"]  # tests/check/cross_checks/test_links.py
     # tests/whole/released/test_misread_tables.py, tests/publish/test_kept_versions.py
     of_shown = ["shown-doubt", "shown-error", "shown-withdrawn"]
     of_shown += ["file-overwritten"]  # tests/read/folders/test_free_names.py

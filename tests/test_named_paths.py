@@ -30,7 +30,7 @@ PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))
 SCAN_FILES = (
     "privacy/detectors/bank_cards.py",
     "privacy/detectors/english/words.txt",
-    "read/formats/cells/find_names.py",
+    "core/names/find_names.py",
     "read/formats/cells/meanings/void.yaml",
     "read/grids/columns/map_columns.py",
     "core/values/english_names.tsv",

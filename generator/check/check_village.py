@@ -13,7 +13,6 @@ from datetime import date, timedelta
 from itertools import groupby
 from typing import NamedTuple
 
-from generator.check.books.village_books import Books
 from generator.check.calendar.dates import ageing_days
 from generator.check.calendar.obligations import (
     Obligation,
@@ -21,6 +20,7 @@ from generator.check.calendar.obligations import (
     obligations_of,
 )
 from generator.check.check_context import CheckContext
+from generator.check.cross_checks.village_books import Books
 from generator.check.derived_cells import complete_package
 from generator.check.elections.announced_runoffs import readable_elections, with_announced_runoffs
 from generator.check.ledger_mistakes import check_ledgers

@@ -36,8 +36,8 @@ from generator.check.arithmetic.own_words import with_standard_words
 from generator.check.arithmetic.repeated_balances import rows_like_balances
 from generator.check.arithmetic.stray_totals import counts_money_twice
 from generator.check.calendar.obligations import nil_lines
+from generator.check.legacy.digested_categories import with_digested_categories
 from generator.check.registry import BALANCE_UNAFFECTED, ENTRY_CHECKS, OPENING_CHECKS, findings_of
-from generator.check.stored.digested_categories import with_digested_categories
 from generator.core.language import _
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem, Field

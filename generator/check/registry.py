@@ -50,7 +50,11 @@ from generator.check.arithmetic import (
 from generator.check.arithmetic.continuity import Continuity, Nil, continuity
 from generator.check.arithmetic.derived_amounts import DerivedTable, require_derivable
 from generator.check.arithmetic.ledger_chain import LedgerChain
-from generator.check.books import (
+from generator.check.calendar import dates, register_checks
+from generator.check.calendar.obligations import Obligation
+from generator.check.check import Check, run_checks, setup_errors
+from generator.check.check_context import CheckContext
+from generator.check.cross_checks import (
     broken_links,
     edition_order,
     odd_figures,
@@ -59,11 +63,7 @@ from generator.check.books import (
     reminders,
     stated_balances,
 )
-from generator.check.books.village_books import Books
-from generator.check.calendar import dates, register_checks
-from generator.check.calendar.obligations import Obligation
-from generator.check.check import Check, run_checks, setup_errors
-from generator.check.check_context import CheckContext
+from generator.check.cross_checks.village_books import Books
 from generator.check.elections import (
     ballots,
     candidates,
@@ -75,8 +75,8 @@ from generator.check.elections import (
     terms_of_office,
 )
 from generator.check.elections.elected_body import statutes_for
+from generator.check.legacy import newer_checks
 from generator.check.options import OptionError
-from generator.check.stored import newer_checks
 from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, join_list

@@ -24,6 +24,7 @@ from generator.desk.forms.answer_pages import show_answer_page
 from generator.desk.forms.guard import answer_if_draft_gone, answer_if_repeated, guard_forms
 from generator.desk.forwarding.busy_pages import interrupted_page
 from generator.desk.forwarding.forward import Forwarder
+from generator.desk.legacy.stored_requests import convert_stored_requests
 from generator.desk.pages.administrator.administration_routes import administration
 from generator.desk.pages.administrator.settings_routes import settings
 from generator.desk.pages.auditor.evidence_routes import evidence
@@ -49,7 +50,6 @@ from generator.desk.pages.reviewer.review_routes import review
 from generator.desk.pages.sign_in.account_routes import account
 from generator.desk.pages.sign_in.require_account import require_account
 from generator.desk.pages.sign_in.signing_in import add_sessions
-from generator.desk.pages.stored.stored_requests import convert_stored_requests
 from generator.desk.pages.township.handouts.handout_routes import handouts
 from generator.desk.pages.township.packet.packet_routes import packet
 from generator.desk.pages.views.choices import place_titles

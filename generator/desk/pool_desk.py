@@ -32,7 +32,7 @@ from generator.desk.pool.process_pool import RequestPool
 from generator.desk.stores.record_status import VillageStatus
 from generator.desk.web.app_context import AppContext
 from generator.desk.web.county_desk import CountyDesk
-from generator.read.formats.ocr.reader import use_models
+from generator.ocr.reader import use_models
 
 # A hundred clerks and their reviewers can each wait for one request.
 MOST_JOBS = 200

@@ -17,8 +17,8 @@ from generator.core.values.reading import Reading
 from generator.core.values.receipt import ROLE
 from generator.core.values.resource import Package, RegisterKind, WordLine
 from generator.core.values.village import Village
-from generator.importer.account.cell_dispositions import CellSpan
-from generator.importer.account.source_lines import SourceLine
+from generator.importer.dispositions.cell_dispositions import CellSpan
+from generator.importer.dispositions.source_lines import SourceLine
 from generator.importer.links.link_entries import LinkOffer
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.staging.import_target import ImportState, TargetFile
@@ -26,8 +26,8 @@ from generator.importer.staging.preview_checks import StagedTable
 from generator.importer.staging.register_entry import DraftRegisterLine, register_line_text, shown_line
 from generator.importer.staging.table_csv import header_of
 from generator.importer.staging.verdict import TableVerdict
+from generator.importer.workbooks.sheets.formula_values import Address
 from generator.read.formats.cells.grid import BLANK, Cell, Workbook, parse_cell_name
-from generator.read.formats.sheets.formula_values import Address
 from generator.read.grids.cell_findings import HIDDEN, CellFinding, SkippedCells
 from generator.read.grids.columns.added_columns import completed
 

@@ -14,8 +14,8 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.language import _
 from generator.core.values.finding import Finding, Place
 from generator.core.values.proof import is_unsettled
-from generator.importer.account.cell_dispositions import Disposition
 from generator.importer.check_batches import hold_wrong_batches
+from generator.importer.dispositions.cell_dispositions import Disposition
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_results import ImportReport
 from generator.importer.import_run import ImportRun, start_import
@@ -51,8 +51,8 @@ from generator.importer.write.follow_corrections import follow_corrections
 from generator.importer.write.keep_parties import keep_parties
 from generator.importer.write.whole_sheets import hold_refused_sheets
 from generator.importer.write.write_tables import write_tables
+from generator.ocr.reader import use_models
 from generator.read.folders.find_files import LEDGER, County, walk_county
-from generator.read.formats.ocr.reader import use_models
 from generator.read.grids.cell_findings import CellFinding, SkippedCells
 
 

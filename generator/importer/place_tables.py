@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, join_list
 from generator.core.values.finding import Finding, Place, Severity

@@ -26,7 +26,7 @@ _ABOUT_FILES = (PERSON_LIST, PARTY_COLUMN, UNREAD_FILE)
 # A pattern without such a character, like **/*.*, would cover all files.
 _LITERAL_CHAR = re.compile(r"[^*?/.]")
 # The scan's own folder, and every folder that the layers in pyproject.toml let it import.
-_SCAN_FOLDERS = ("privacy", "subjects", "read", "core")
+_SCAN_FOLDERS = ("privacy", "subjects", "ocr", "editing", "read", "core")
 
 
 class AllowlistEntry(NamedTuple):

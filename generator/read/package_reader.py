@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, cast
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, translate_message
+from generator.core.legacy.reading_options import reading_options
 from generator.core.system.shown_names import mask_digits
 from generator.core.system.verbose import log_step
 from generator.core.values.column_mapping import ColumnMapping
@@ -56,19 +57,18 @@ from generator.read.folders.stored_files import (
 from generator.read.formats.decode_text import decode
 from generator.read.formats.text_encodings import CODE_PAGES
 from generator.read.formats.yaml_table import yaml_table
+from generator.read.legacy.exact_keys import (
+    as_first_published,
+    may_have_read_otherwise,
+    needs_exact_keys,
+    with_exact_keys,
+)
 from generator.read.registers.commitment_file import read_commitment, read_salt, with_schema_names
 from generator.read.registers.held_displays import with_holds
 from generator.read.registers.link_file import link_findings
 from generator.read.registers.marks_file import mark_findings
 from generator.read.registers.publications_file import PERIOD_FORMS, read_register
 from generator.read.stems.village_files import list_files
-from generator.read.stored.exact_keys import (
-    as_first_published,
-    may_have_read_otherwise,
-    needs_exact_keys,
-    with_exact_keys,
-)
-from generator.read.stored.reading_options import reading_options
 from generator.read.tables.csv_file import decode_csv, read_as_shown, read_csv
 from generator.read.tables.doubtful_encodings import without_doubtful_encoding
 from generator.read.tables.published_rows import QUESTIONS_ON_ROWS, was_asked
@@ -179,7 +179,7 @@ class PackageReader:
         if not any(resource.book_set and resource.item.schema.book_fields for resource in resources):
             return resources
         # Imported late, because most villages have no ledger with a slug of its own.
-        from generator.read.books.stored.separate_books import with_separate_books
+        from generator.read.legacy.separate_books import with_separate_books
 
         return with_separate_books(resources, self._shown, self._read_stored_version)
 

@@ -21,13 +21,13 @@ from generator.core.config.county_config import load_config
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_tables import import_tables
 from generator.importer.receipts.cover_numbers import proposed_bars
+from generator.ocr.reader import VARIABLE
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.extractors.pdf_text import scanned_pages
 from generator.privacy.extractors.picture_text import read_shown_text
 from generator.privacy.leaks import UNREADABLE, has_errors
 from generator.privacy.redact.clean_image import clean_image
 from generator.privacy.scan.leak_scanner import LeakScanner
-from generator.read.formats.ocr.reader import VARIABLE
 from tests.support.ocr.layouts import LAYOUTS, receipt_in, shows_through
 from tests.support.ocr.models import MODELS
 from tests.support.ocr.photographs import HEADING, ledger_page, ledger_rows, photographed, receipt

@@ -17,8 +17,8 @@ from generator.check.reports.sub_accounts import sub_account_findings
 from generator.compare.changes.rows.file_diff import tables_by_part
 from generator.core.config.catalogue.chart import read_title
 from generator.core.values.resource import Package, Resource, WordLine
-from generator.read.editing.edit_table import edited_table
-from generator.read.editing.next_version import NextVersion
+from generator.editing.edit_table import edited_table
+from generator.editing.next_version import NextVersion
 from generator.read.record_path import parse_record_path
 from generator.read.tables.canonical_rows import read_rows
 from generator.read.tables.table_reader import TableReader

@@ -15,7 +15,7 @@ from typing import NamedTuple
 import pytest
 
 from generator.check.bank_marks.bank_ledger import bank_ledger
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.site import Site
 from generator.render.data.item_coverage import item_coverage
 from generator.render.data.village_data import VillageData

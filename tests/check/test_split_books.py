@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from generator.check.bank_marks.bank_ledger import bank_ledger
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.render.data.ledger_summary import balance_of, by_period
 from generator.render.data.village_data import VillageData
 from generator.render.village.year.ledger_charts import in_yuan

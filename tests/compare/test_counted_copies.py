@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator.compare.stored.counted_copies import stops_counting_copies, stops_counting_templates
+from generator.compare.legacy.counted_copies import stops_counting_copies, stops_counting_templates
 
 
 @pytest.mark.parametrize(

@@ -12,8 +12,8 @@ import xlwt
 
 from generator.importer.read.cell_edits import with_edits
 from generator.importer.workbooks.open_file import open_workbook
+from generator.importer.workbooks.sheets.xls_formulas import formula_texts
 from generator.read.formats.cells.grid import BLANK, Grid, Workbook, number_cell, parse_cell_name
-from generator.read.formats.sheets.xls_formulas import formula_texts
 from tests.support.importer.making import xls
 
 

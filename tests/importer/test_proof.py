@@ -7,7 +7,7 @@ from decimal import Decimal
 import pytest
 
 from generator.core.values.column_mapping import ColumnMapping
-from generator.importer.account.cell_dispositions import (
+from generator.importer.dispositions.cell_dispositions import (
     Disposition,
     classify_cells,
     without_disposition,

@@ -9,7 +9,7 @@ from tests.support.importer.cases import CASES
 from tests.support.importer.odd_files import FILES
 
 TESTS = Path(__file__).parent
-PICTURES = TESTS.parent / "read/formats/ocr/test_photographed_tables.py"
+PICTURES = TESTS.parent / "ocr/test_photographed_tables.py"
 CELLS = TESTS.parent / "read/formats/cells/test_cell_parser.py"
 TITLES = TESTS.parent / "read/grids/titles/test_title_meaning.py"
 FOLDERS = TESTS.parent / "commands/clerk/test_import_folder.py"

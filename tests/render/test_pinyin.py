@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator.read.formats.pinyin import letter_of, order_of, spelling, typed
+from generator.core.names.pinyin import letter_of, order_of, spelling, typed
 
 
 @pytest.mark.parametrize(

@@ -8,8 +8,8 @@ from datetime import date
 from functools import cache
 from pathlib import Path
 
-from generator.check.books.parties import party_findings
 from generator.check.check_village import CheckedVillage, check_village
+from generator.check.cross_checks.parties import party_findings
 from generator.check.registry import require_valid_checks
 from generator.check.succession import succession_findings, successions
 from generator.core.config.county_config import CountyConfig, load_config

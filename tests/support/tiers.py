@@ -19,7 +19,7 @@ FIRST, SYSTEM, BOTH = "first", "system", "both"
 
 # Every test in these folders needs system tools. Their modules import the browser or the picture reader, so
 # the first tier does not even collect them.
-_SYSTEM_FOLDERS = ("whole/browser", "read/formats/ocr", "whole/pipelines")
+_SYSTEM_FOLDERS = ("whole/browser", "ocr", "whole/pipelines")
 _PROGRAMS = ("git", "sh")
 
 _is_guarding = False

@@ -12,8 +12,8 @@ from generator.core.config.translations import USUAL_TITLE, in_english
 from generator.core.language import WordedError, _
 from generator.core.language.languages import ENGLISH, SOURCE
 from generator.core.language.translate import LazyMessage
+from generator.core.names.pinyin import typed
 from generator.read.folders.find_files import COUNTY, RESERVED_SLUGS
-from generator.read.formats.pinyin import typed
 
 _DIGITS = 12
 FOLDER = re.compile(r"[a-z0-9][a-z0-9-]{0,39}")

@@ -35,11 +35,11 @@ from generator.core.config.settings import Settings
 from generator.core.config.translations import load_language
 from generator.core.language import _, join_list, ngettext
 from generator.core.language.languages import ENGLISH
+from generator.core.names.pinyin import is_spelt_as
 from generator.core.values.village import Township, Village
 from generator.read.folders.find_files import RESERVED_SLUGS, County
 from generator.read.folders.own_addresses import own_folders
 from generator.read.formats.cells.plain_text import plain
-from generator.read.formats.pinyin import is_spelt_as
 from generator.read.grids.village_names import without_kind
 
 # Where the digits of the township, the county and the city end in a division code.

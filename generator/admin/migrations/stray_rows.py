@@ -13,8 +13,8 @@ from itertools import pairwise
 from generator.check.arithmetic.balances import RunningBalance
 from generator.core.values.resource import Resource
 from generator.core.values.table import ZERO, Table
-from generator.read.editing.edit_table import edited_table
-from generator.read.editing.next_version import EditError, NextVersion
+from generator.editing.edit_table import edited_table
+from generator.editing.next_version import EditError, NextVersion
 from generator.read.formats.cells.units import money_factor
 from generator.read.tables.canonical_rows import CanonicalRows, read_rows
 from generator.read.tables.table_reader import TableReader

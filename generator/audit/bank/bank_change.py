@@ -23,7 +23,7 @@ from generator.audit.bank.reconciliation import Reconciliation
 from generator.audit.bank.references import JOINED, PARTED, names_of
 from generator.check.bank_marks.lines import BankError, surplus
 from generator.check.bank_marks.standing_marks import line_name
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.config.county_language import in_county_language
 from generator.core.config.permissions import BANK_FOLDER, BANK_MARKS

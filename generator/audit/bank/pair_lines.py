@@ -6,7 +6,7 @@ from collections import deque
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 
 from generator.check.bank_marks.lines import LineKind, MoneyLine, days_apart
-from generator.check.books.sameness import same_party
+from generator.check.cross_checks.sameness import same_party
 from generator.check.phrases.wording import are_alike
 
 Pair = tuple[MoneyLine, MoneyLine]

@@ -19,16 +19,16 @@ from generator.audit.bank.bank_files import Explanation
 from generator.audit.bank.pair_lines import grouped
 from generator.audit.bank.references import name_of, names_of, reference_of
 from generator.check.bank_marks.lines import CHARGES, LineKind, Match, MoneyLine, total
-from generator.check.books.named_party import (
+from generator.check.cross_checks.named_party import (
     is_another,
     is_go_between,
     is_office,
     payees_named,
     stands_in,
 )
-from generator.check.books.parties import is_ours, party_files
-from generator.check.books.sameness import same_party
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.parties import is_ours, party_files
+from generator.check.cross_checks.sameness import same_party
+from generator.check.cross_checks.village_books import Books
 from generator.check.phrases.wording import firm_of
 from generator.core.language import join_list
 from generator.read.registers.invoice_file import village_invoices

@@ -25,7 +25,7 @@ from generator.check.bank_marks.bank_ledger import (
     undivided_months,
 )
 from generator.check.bank_marks.lines import Match, MoneyLine, Statement, surplus, total
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.period import Period
 from generator.core.values.table import ZERO
 

@@ -17,7 +17,7 @@ from generator.audit.bank.reconciliation import Reconciliation
 from generator.audit.bank.references import JOINED, names_of
 from generator.check.bank_marks.bank_ledger import book_title
 from generator.check.bank_marks.lines import Match, MoneyLine
-from generator.check.books.named_party import is_business, is_go_between
+from generator.check.cross_checks.named_party import is_business, is_go_between
 from generator.check.figures import money
 from generator.check.reports.report_html import render_report
 from generator.core.language import N_, _, join_list, join_statements, ngettext, translate_message

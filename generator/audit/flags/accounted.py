@@ -5,8 +5,8 @@ from __future__ import annotations
 from decimal import Decimal
 
 from generator.audit.flags.likeness import PAY
-from generator.check.books.links import links_of
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.links import links_of
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.nature import Nature
 from generator.core.values.table import ZERO
 from generator.subjects.finance.rows import LedgerEntry

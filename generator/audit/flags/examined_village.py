@@ -14,7 +14,7 @@ from generator.audit.flags.find_flags import VillageFlags, village_flags
 from generator.audit.flags.flag_log import FlagLog, read_flag_log
 from generator.audit.flags.former_thresholds import with_causes
 from generator.audit.flags.spot_check import SpotCheck
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.flag import NotCompared
 from generator.core.values.period import Period
 

@@ -21,6 +21,7 @@ from generator.audit.flags.flag_ids import with_ids
 from generator.audit.flags.flagged_rows import without_leaks, without_officers
 from generator.audit.flags.items_read import items_read
 from generator.audit.flags.joined_flags import joined_flags
+from generator.audit.flags.legacy.former_flags import former_flags
 from generator.audit.flags.missing_inputs import missing_inputs
 from generator.audit.flags.ordered_notes import said_of_lacking
 from generator.audit.flags.picked_rows import PickedRow
@@ -28,7 +29,6 @@ from generator.audit.flags.private_facts import with_private_facts
 from generator.audit.flags.red_flag import CountyRedFlag, RedFlag
 from generator.audit.flags.registry import RED_FLAGS
 from generator.audit.flags.spot_check import SpotCheck, spot_check
-from generator.audit.flags.stored.former_flags import former_flags
 from generator.audit.flags.unseen_records import (
     Unseen,
     missing_tables,
@@ -39,7 +39,7 @@ from generator.audit.flags.unseen_records import (
     unused_parties,
     with_unseen,
 )
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.compare.versions.log_cache import has_log
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, translate_term

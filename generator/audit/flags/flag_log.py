@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from generator.audit.flags.flag_ids import with_ids
 from generator.audit.flags.flagged_rows import without_leaks
-from generator.audit.flags.stored.change_days import ChangeDays
+from generator.audit.flags.legacy.change_days import ChangeDays
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.county_language import in_county_language
 from generator.core.language import N_, WordedError, _, join_list, join_texts, translate_message

@@ -10,10 +10,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator.check.books.newest_rows import lasting_key
-from generator.check.books.officers import officers_of
-from generator.check.books.parties import parties_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.newest_rows import lasting_key
+from generator.check.cross_checks.officers import officers_of
+from generator.check.cross_checks.parties import parties_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.compare.changes.rows.redaction import HIDDEN, needs_redaction, redact_text
 from generator.compare.changes.rows.text_table import normalise_number
 from generator.core.language import translate_message

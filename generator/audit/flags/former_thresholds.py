@@ -12,7 +12,7 @@ from decimal import Decimal
 from generator.audit.flags.corrections.corrected_books import CorrectedBooks
 from generator.audit.flags.find_flags import VillageFlags, village_flags
 from generator.audit.flags.flag_log import FlagLog
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.compare.corrections.site_change_phrases import setting_line
 from generator.compare.versions.logged_lines import logged_lines
 from generator.core.config.logged_settings import (

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.meetings import MEETING_ITEMS
+from generator.check.cross_checks.meetings import MEETING_ITEMS
 
 
 def items_read(red_flag: RedFlag) -> tuple[str, ...]:

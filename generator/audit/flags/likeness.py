@@ -6,10 +6,10 @@ from collections.abc import Iterable
 from decimal import Decimal
 from operator import attrgetter
 
-from generator.check.books.links import links_of
-from generator.check.books.parties import parties_of
-from generator.check.books.sameness import Sameness, sameness
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.links import links_of
+from generator.check.cross_checks.parties import parties_of
+from generator.check.cross_checks.sameness import Sameness, sameness
+from generator.check.cross_checks.village_books import Books
 from generator.subjects.finance.rows import LedgerEntry
 
 # The ledger's categories for officials' pay and for lost-work allowances.

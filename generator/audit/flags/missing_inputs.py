@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 from generator.audit.flags.evidence.attached_invoices import read_invoices
 from generator.check.bank_marks.bank_ledger import undivided_months
-from generator.check.books.officers import officers_of
-from generator.check.books.parties import parties_of
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.officers import officers_of
+from generator.check.cross_checks.parties import parties_of
+from generator.check.cross_checks.village_books import Books
 from generator.core.language import _, ngettext
 from generator.read.registers.party_file import Parties
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from generator.audit.flags.corrections.corrected_books import CorrectedBooks
 from generator.audit.flags.flag_log import read_flag_log
 from generator.audit.flags.red_flag import RedFlag, title_with_amount
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.compare.changes.rows.manual_changes import MONEY_ROLES
 from generator.compare.corrections.correction_kinds import Correction
 from generator.compare.corrections.row_lives import lives_by_row

@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from generator.audit.flags.evidence.attached_invoices import read_invoices
 from generator.audit.flags.officers.changed_parties import PartyChanged
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.officers import ROSTER, officers_named
-from generator.check.books.parties import party_files
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.officers import ROSTER, officers_named
+from generator.check.cross_checks.parties import party_files
+from generator.check.cross_checks.village_books import Books
 from generator.core.system.shown_names import mask_digits
 from generator.core.values.flag import Flag, FlaggedRow, short_digest
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from generator.audit.flags.corrections.corrected_books import CorrectedBooks
 from generator.audit.flags.flagged_rows import is_figure
-from generator.check.books.parties import party_files
+from generator.check.cross_checks.parties import party_files
 from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.resource import Resource, publishable

@@ -21,7 +21,7 @@ from generator.audit.flags.flagged_rows import (
     variant_of,
     without_names_of,
 )
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, join_list, translate_message

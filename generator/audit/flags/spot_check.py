@@ -9,8 +9,8 @@ from typing import NamedTuple
 from generator.audit.flags.corrections.changed_records import CORRECTION_FLAGS
 from generator.audit.flags.flagged_rows import flagged_entries, flagged_row, row_without_officers
 from generator.audit.flags.red_flag import title_with_amount
-from generator.check.books.links import links_of, matter_of
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.links import links_of, matter_of
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.language import _, join_texts, ngettext
 from generator.core.values.flag import Flag, FlaggedRow

@@ -12,9 +12,9 @@ from typing import NamedTuple
 
 from generator.audit.flags.items_read import items_read
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.parties import party_files
-from generator.check.books.village_books import LEDGER, Books
 from generator.check.calendar.obligations import missing_periods
+from generator.check.cross_checks.parties import party_files
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.core.language import _, join_list, join_statements, translate_term
 from generator.core.system.shown_names import mask_digits
 from generator.core.values.flag import Flag

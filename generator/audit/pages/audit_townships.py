@@ -25,10 +25,10 @@ from generator.audit.pages.correction_flags import (
 )
 from generator.compare.corrections.site_change_phrases import auditor_rows
 from generator.core.language import _, pgettext
+from generator.core.names.pinyin import typed
 from generator.core.values.site import Page
 from generator.core.values.site_change import ChangeOfSite
 from generator.core.values.village import Township
-from generator.read.formats.pinyin import typed
 from generator.render.cached_parts import CachedPageGroup, LazyPage, Remember, by_township
 from generator.render.parts.pagination import part_url, parts_of, township_titles
 from generator.render.parts.place_names import place_name

@@ -6,7 +6,7 @@ alone as its key, and keeps that key if the owner later opens other accounts.
 
 A mark is the public record that a month agreed with the bank; see ``standing_marks``. A ledger is
 "undivided" if it does not separate cash from bank. ``books`` is the village's checked records; see
-``books.village_books``.
+``cross_checks.village_books``.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from typing import TypeVar
 
 from generator.check.arithmetic.village_balance import closing_balances
 from generator.check.bank_marks.lines import LineKind, MoneyLine, kind_of, total
-from generator.check.books.village_books import Books, months_between
+from generator.check.cross_checks.village_books import Books, months_between
 from generator.core.language import translate_term
 from generator.core.values.book_kinds import AccountKind, OwnerKind, standard_name
 from generator.core.values.item import Field

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from generator.check.bank_marks.bank_ledger import bank_ledger
 from generator.check.bank_marks.lines import MoneyLine
-from generator.check.books.village_books import LEDGER, Books, months_between
+from generator.check.cross_checks.village_books import LEDGER, Books, months_between
 from generator.read.registers.marks_file import Mark, read_marks
 
 

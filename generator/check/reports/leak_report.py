@@ -100,7 +100,7 @@ def print_leaks(leaks: Sequence[Leak], tally: Tally, console: Console, county: P
 
 def _use_county_models(county: Path) -> None:
     from generator.core.config.settings import load_settings
-    from generator.read.formats.ocr.reader import use_models
+    from generator.ocr.reader import use_models
 
     with suppress(SetupError):  # a county that cannot be built is scanned all the same
         use_models(load_settings(county).ocr_models)
@@ -239,7 +239,7 @@ def summary_line(leaks: Sequence[Leak], tally: Tally) -> str:
             tally.unchecked,
         ).format(unchecked=tally.unchecked)
     if tally.unseen:
-        from generator.read.formats.ocr.reader import ocr_problem
+        from generator.ocr.reader import ocr_problem
 
         message = ngettext(
             "; the text in {count} image was not scanned ({why}) and must be checked by hand",

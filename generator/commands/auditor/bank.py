@@ -30,8 +30,8 @@ from generator.audit.bank.reconciliation import Reconciliation
 from generator.audit.bank.sheets import sheets_html, sheets_of, sheets_text
 from generator.check.bank_marks.lines import BankError, ColumnsError, Override, WhichBookError
 from generator.check.bank_marks.standing_marks import standing_marks
-from generator.check.books.village_books import Books
 from generator.check.check_village import check_village
+from generator.check.cross_checks.village_books import Books
 from generator.commands.arguments import resolve_mapping, resolve_period, resolve_village
 from generator.commands.common_options import (
     as_of_option,

@@ -45,10 +45,10 @@ from generator.importer.receipts.list_receipts import (
     unused_receipts,
 )
 from generator.importer.receipts.propose_rows import described
+from generator.ocr.reader import ocr_problem, use_models
 from generator.privacy.scan.private_folders import require_receipt_store
 from generator.publish.builder.config_cache import current_config
 from generator.read.folders.find_files import County, walk_county
-from generator.read.formats.ocr.reader import ocr_problem, use_models
 from generator.read.registers.invoice_file import erase_invoices
 from generator.read.registers.receipt_store import (
     ERASED,

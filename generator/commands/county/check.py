@@ -475,7 +475,7 @@ def _is_first_commit_of_empty_county(top: Path, root: Path, paths: list[Path]) -
 def _fix_files(root: Path, below: tuple[str, ...]) -> None:
     """Write the canonical form of the tables ``below`` these paths, and name each one."""
     from generator.core.git.committed_file import is_committed
-    from generator.read.fix_files import canonical_files
+    from generator.editing.fix_files import canonical_files
 
     for fixed in canonical_files(current_config(root), below):
         path = Path(fixed.file.path)

@@ -1,6 +1,6 @@
 """Finds what changed between two states of a village.
 
-It compares each file (``rows``), pairs rows and books across files (``books``), compares the schemas, asks
+It compares each file (``rows``), pairs rows and books across files (``ledgers``), compares the schemas, asks
 the subjects' models what the changes mean, counts the amount, and masks what no report may quote
 (``disclosure``). A record that does not differ is read only if a change depends on it.
 
@@ -173,7 +173,7 @@ def _paired_by_subject(
     item = changes[0].subject.item
     assert item is not None
     if item.is_ledger and item.schema.book_fields and not item.is_private:
-        from generator.compare.changes.books.regrouped_books import compare_books
+        from generator.compare.changes.ledgers.regrouped_books import compare_books
 
         return compare_books(changes, before, after)
     if item.pays_in_batches or item.name == TOTALS:
@@ -215,7 +215,7 @@ def _with_following_openings(
     has_other_openings = any(has_rows_without_money(table) for step in steps for table in step.rows.tables)
     # Reading the other files takes time, and the changed ones explain most opening balances.
     if has_other_openings or any(result.opened for result in explain_openings(steps)):
-        from generator.compare.changes.books.following_openings import FollowingOpenings
+        from generator.compare.changes.ledgers.following_openings import FollowingOpenings
 
         openings = FollowingOpenings(item.name, before, after)
         yield from (openings.marked(change) for change, step in zip(changes, steps, strict=True) if step.rows)
@@ -239,7 +239,7 @@ def _with_money_meanings(change: RecordChange, before: VillageState, after: Vill
     if change.kind is ChangeKind.ADDED:
         if not (item.is_ledger and item.schema.book_fields):
             return change
-        from generator.compare.changes.books.added_books import with_added_books
+        from generator.compare.changes.ledgers.added_books import with_added_books
 
         return with_added_books(change, before, after)
     if change.causes.isdisjoint((Cause.WORDS, Cause.MAPPING)):

@@ -29,7 +29,7 @@ from generator.check.figures import money, series_prefix
 from generator.core.language import N_, _, as_aside, join_clauses, join_texts, pgettext
 from generator.core.values.period import read_stem
 from generator.core.values.resource import Package, Resource
-from generator.read.editing.written_closings import written_closings
+from generator.editing.written_closings import written_closings
 from generator.read.tables.table_reader import TableReader
 from generator.subjects.finance.village_balance import AccountBalance
 

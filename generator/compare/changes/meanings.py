@@ -1,7 +1,7 @@
 """The changes of meaning that a list of edited cells does not show.
 
 For example, correcting one vote count may put another person in office. A "book" is the entries of one owner
-in one account (see ``books.book_rows``).
+in one account (see ``ledgers.book_rows``).
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Follows rows from one record to another, except the entries of a ledger within one period.
 
 A row is "refiled" if it left one record and appears unchanged in another. The records that took a withdrawn
-record's place are its "successors". Ledgers within one period are handled by ``books.regrouped_books``.
+record's place are its "successors". Ledgers within one period are handled by ``ledgers.regrouped_books``.
 """
 
 from __future__ import annotations

@@ -15,6 +15,7 @@ from math import inf
 from operator import itemgetter
 
 from generator.compare.versions.logged_lines import LoggedLine, is_held_back, logged_lines
+from generator.core.legacy.reading_options import reading_options
 from generator.core.values.resource import WORDS, Resource
 from generator.core.values.shown_records import (
     APART,
@@ -28,7 +29,6 @@ from generator.core.values.shown_records import (
 )
 from generator.read.folders.find_files import LEDGER
 from generator.read.folders.stored_files import book_in_name, record_stem
-from generator.read.stored.reading_options import reading_options
 
 
 class LoggedReadings:

@@ -21,7 +21,7 @@ from generator.compare.changes.row_origins import FiledRow, RowOrigins, origins_
 from generator.compare.changes.rows.text_table import EMPTY, CompareProblem
 from generator.compare.changes.village_state import RecordVersion
 from generator.compare.corrections.regroupings import Regrouping, regrouping_of
-from generator.compare.stored.counted_rows import CountedPublications
+from generator.compare.legacy.counted_rows import CountedPublications
 from generator.core.values.row_references import PageName, PageReferences, ReferredRow
 from generator.core.values.spoken_references import comparable_key
 

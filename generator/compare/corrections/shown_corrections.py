@@ -49,7 +49,7 @@ from generator.compare.corrections.site_or_record import (
     altering_templates,
     split_site_changes,
 )
-from generator.compare.stored.counted_copies import stops_counting_templates
+from generator.compare.legacy.counted_copies import stops_counting_templates
 from generator.compare.versions.logged_lines import LoggedLine, is_held_back, logged_lines, served_versions
 from generator.compare.versions.public_versions import VILLAGE_FILE, PublicVersion, record_name, record_of
 from generator.compare.versions.unreached_lists import without_outages

@@ -54,7 +54,7 @@ def _changes_behind(
     if old.get(name) == new.get(name):
         return []
     # Imported late, because only the log of an earlier version needs it.
-    from generator.compare.stored.former_settings import former_values
+    from generator.compare.legacy.former_settings import former_values
 
     old_values = former_values(root, old.get(name, ""))
     new_values = former_values(root, new.get(name, ""))

@@ -24,7 +24,7 @@ from generator.compare.corrections.site_changes import (
     changed_settings,
     county_aspects,
 )
-from generator.compare.stored.counted_copies import stops_counting_copies
+from generator.compare.legacy.counted_copies import stops_counting_copies
 from generator.compare.versions.logged_lines import LoggedLine
 from generator.compare.versions.public_versions import REGISTER_FILE
 from generator.core.config.county_config import CountyConfig

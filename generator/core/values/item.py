@@ -257,7 +257,7 @@ class TableSchema:
     row: RowSummary | None = field(default=None, repr=False, compare=False)
     # The names of a ledger's rows that have an amount but move no money, such as the year's closing entries.
     moves_no_money: tuple[str, ...] = ()
-    # Whether a document is read as version 0.5 published it; see ``read/stored/exact_keys.py``.
+    # Whether a document is read as version 0.5 published it; see ``read/legacy/exact_keys.py``.
     has_exact_keys: bool = field(default=False, repr=False)
     # Set for a document that was published when the keys that its schema lacks were left off the site.
     hides_unknown_keys: bool = field(default=False, repr=False)

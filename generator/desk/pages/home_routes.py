@@ -37,7 +37,7 @@ from generator.desk.web.form_input import (
 )
 from generator.desk.web.reader_language import flash
 from generator.importer.staging.stored_rows import as_sheet
-from generator.read.formats.ocr.reader import ocr_problem, use_models
+from generator.ocr.reader import ocr_problem, use_models
 from generator.read.stems.standing_files import stored_records
 from generator.render.parts.qr_code import qr_svg
 from generator.render.portal.guide_page import guide_url

@@ -53,7 +53,7 @@ from generator.importer.receipts.attach_receipts import (
 )
 from generator.importer.receipts.read_invoices import with_invoices
 from generator.importer.staging.stored_rows import as_sheet
-from generator.read.formats.ocr.reader import ocr_problem
+from generator.ocr.reader import ocr_problem
 from generator.read.registers.receipt_store import store_of
 from generator.read.stems.standing_files import stored_table
 

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.deletions import Deletions
-from generator.desk.stored.former_forms import current_sheet
+from generator.desk.stores.legacy_forms import current_sheet
 from generator.desk.stores.stored_values import UNREADABLE, decoded, encoded
 from generator.desk.stores.uploads import Upload, UploadNotFoundError, UploadStore
 

@@ -15,9 +15,9 @@ from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
-from generator.check.books.stated_balances import closing_difference, disagreement
 from generator.check.calendar.obligations import Obligation, ObligationStatus
 from generator.check.check_village import CheckedVillage
+from generator.check.cross_checks.stated_balances import closing_difference, disagreement
 from generator.check.kept_versions import check_as_shown
 from generator.compare.corrections.register_aspects import nil_aspects, register_aspects
 from generator.compare.versions.public_versions import record_name

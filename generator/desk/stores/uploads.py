@@ -22,7 +22,7 @@ from pathlib import Path
 from generator.core.config.people import EVERYWHERE
 from generator.core.system.atomic_write import write_atomic
 from generator.core.system.deletions import Deletions
-from generator.desk.stored.former_forms import current_invoice, current_removal, current_upload
+from generator.desk.stores.legacy_forms import current_invoice, current_removal, current_upload
 from generator.desk.stores.stored_values import UNREADABLE, TupleMapping, decoded, encoded
 from generator.importer.receipts.receipt_changes import ReceiptChange
 from generator.importer.staging.verdict import GivenFigure

@@ -25,7 +25,7 @@ from generator.desk.submissions.submission_message import (
     csv_line,
 )
 from generator.desk.submissions.submission_status import LapsedError, find_submission, list_beside
-from generator.read.editing.register_file import edited_register
+from generator.editing.register_file import edited_register
 from generator.read.folders.stored_files import record_key
 from generator.read.registers.publications_file import kept_register
 

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping
 from datetime import date
 from pathlib import Path
 
-from generator.check.books.named_party import persons_named
+from generator.check.cross_checks.named_party import persons_named
 from generator.core.git.repository import GitRefusedError
 from generator.core.language import WORDING, _, join_texts, translate_message
 from generator.core.language.findings.privacy_findings import describe_location

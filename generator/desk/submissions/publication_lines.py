@@ -29,8 +29,8 @@ from generator.desk.submissions.record_roots import RecordRoots
 from generator.desk.submissions.submission_contents import SubmittedVersions
 from generator.desk.submissions.submission_message import REASON, csv_cells, csv_line
 from generator.desk.submissions.submission_status import SubmissionRecord
+from generator.editing.register_file import edited_register
 from generator.importer.staging.register_entry import with_line
-from generator.read.editing.register_file import edited_register
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX, SALT_SUFFIX, format_of
 from generator.read.registers.commitment_file import (
     commitment_text,

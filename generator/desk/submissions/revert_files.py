@@ -25,10 +25,10 @@ from generator.desk.submissions.submission import Submission
 from generator.desk.submissions.submission_contents import SubmissionContents, merge_commit_of
 from generator.desk.submissions.submission_message import csv_line
 from generator.desk.submissions.submission_status import LapsedError, SubmissionRecord
+from generator.editing.register_file import edited_register
 from generator.importer.staging.preview_checks import StagedTable
 from generator.importer.staging.register_entry import with_line
 from generator.importer.write.later_tables import CarriedTable, Consequences, consequences_of
-from generator.read.editing.register_file import edited_register
 from generator.read.folders.stored_files import SALT_SUFFIX
 from generator.read.package_reader import PackageReader
 from generator.read.registers.publications_file import kept_register

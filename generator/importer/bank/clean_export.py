@@ -12,8 +12,8 @@ from functools import cache
 
 from generator.audit.bank.bank_files import stored_words
 from generator.check.bank_marks.lines import kind_of, says_cash
-from generator.check.books.parties import is_ours
-from generator.check.books.village_books import Books, months_between
+from generator.check.cross_checks.parties import is_ours
+from generator.check.cross_checks.village_books import Books, months_between
 from generator.core.values.period import Period
 from generator.importer.bank.export import Export
 from generator.importer.bank.prove_export import ProvedExport

@@ -25,8 +25,8 @@ from generator.check.bank_marks.lines import (
     UndividedError,
     WhichBookError,
 )
-from generator.check.books.parties import is_ours
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.parties import is_ours
+from generator.check.cross_checks.village_books import Books
 from generator.core.language import _, join_list
 from generator.core.language.languages import ENGLISH
 from generator.core.values.book_kinds import OwnerKind, owner_kind

@@ -13,7 +13,7 @@ from decimal import Decimal
 from itertools import accumulate, pairwise, product
 
 from generator.check.bank_marks.lines import BankError, ColumnsError
-from generator.check.books.village_books import months_between
+from generator.check.cross_checks.village_books import months_between
 from generator.check.figures import money
 from generator.core.language import _
 from generator.core.values.period import Period

@@ -33,7 +33,7 @@ from generator.check.bank_marks.lines import (
     Statement,
 )
 from generator.check.bank_marks.standing_marks import standing_marks
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _

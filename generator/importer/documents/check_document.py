@@ -15,7 +15,8 @@ from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period
 from generator.core.values.village import Village
-from generator.importer.account.source_lines import LEFT_OUT, OPEN, SourceLine
+from generator.editing.next_version import EditError
+from generator.importer.dispositions.source_lines import LEFT_OUT, OPEN, SourceLine
 from generator.importer.documents.keep_format import has_same_fields, in_format_of, new_document
 from generator.importer.import_results import ImportedTable, ImportReport
 from generator.importer.recognise.parsed_table import ParsedTable
@@ -36,7 +37,6 @@ from generator.privacy.extractors.extract import read_file
 from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.stored_names import new_against_file
 from generator.read.documents.document_yaml import DocumentText, document_text, fields_of
-from generator.read.editing.next_version import EditError
 from generator.read.folders.find_files import County
 from generator.read.folders.stored_files import format_of, record_key
 from generator.read.formats.cells.quoting import quoted

@@ -20,7 +20,7 @@ from generator.core.values.item import DisclosureItem, TableSchema
 from generator.core.values.names import Names, names_in
 from generator.core.values.period import Period, read_stem
 from generator.core.values.village import Village
-from generator.importer.account.source_lines import OPEN, SourceLine
+from generator.importer.dispositions.source_lines import OPEN, SourceLine
 from generator.importer.documents.check_document import DocumentDraft, check_document, masked_draft
 from generator.importer.documents.document_fields import tidy_fields
 from generator.importer.documents.document_period import (

@@ -15,13 +15,13 @@ from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem, TableSchema
 from generator.core.values.names import language_of_headings, names_in
+from generator.editing.edit_document import edited_document, language_of_document
+from generator.editing.next_version import EditError
 from generator.read.documents.amendments.change_marks import read_mark, read_note
 from generator.read.documents.document_file import known_values, typed_document
 from generator.read.documents.document_keys import field_for, main_list
 from generator.read.documents.document_yaml import document_text, fields_of, meant_fields, rows_of
 from generator.read.documents.full_form import full_form
-from generator.read.editing.edit_document import edited_document, language_of_document
-from generator.read.editing.next_version import EditError
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.article_numbers import UNNUMBERED, usual_label
 from generator.read.formats.csv_text import format_csv, split_table

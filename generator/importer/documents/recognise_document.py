@@ -17,7 +17,7 @@ from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period
 from generator.core.values.village import Village
-from generator.importer.account.source_lines import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD, SourceLine
+from generator.importer.dispositions.source_lines import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD, SourceLine
 from generator.importer.documents.document_fields import tidy_fields
 from generator.importer.documents.fields.document_account import text_field_of
 from generator.importer.documents.fields.document_articles import take_articles

@@ -5,9 +5,9 @@ from __future__ import annotations
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator.check.books.links import links_of
-from generator.check.books.meetings import meetings_of
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.links import links_of
+from generator.check.cross_checks.meetings import meetings_of
+from generator.check.cross_checks.village_books import Books
 from generator.check.phrases import wording
 from generator.core.language import _, join_texts, translate_term
 from generator.core.language.translate import translated_as

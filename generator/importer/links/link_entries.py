@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from generator.check.books.links import links_of
-from generator.check.books.meetings import meetings_of
-from generator.check.books.things import things_of
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.links import links_of
+from generator.check.cross_checks.meetings import meetings_of
+from generator.check.cross_checks.things import things_of
+from generator.check.cross_checks.village_books import Books
 from generator.core.language.languages import ENGLISH
 from generator.importer.links.link_choices import MEETING, LinkChoice, is_worth_asking, link_choices
 from generator.importer.recognise.answers.saved_answers import ItemAnswers

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from generator.check.books.meetings import MEETING_ITEMS
+from generator.check.cross_checks.meetings import MEETING_ITEMS
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.finding import Finding, Place
 from generator.core.values.resource import Package

@@ -6,6 +6,15 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from decimal import Decimal
 
+from generator.importer.workbooks.sheets.formula_values import (
+    Address,
+    CellValue,
+    FormulaError,
+    Term,
+    areas_of,
+    parse_formula,
+    value_of,
+)
 from generator.read.formats.cells.amounts import read_amount
 from generator.read.formats.cells.grid import (
     BLANK,
@@ -17,15 +26,6 @@ from generator.read.formats.cells.grid import (
     number_cell,
     parse_cell_name,
     text_cell,
-)
-from generator.read.formats.sheets.formula_values import (
-    Address,
-    CellValue,
-    FormulaError,
-    Term,
-    areas_of,
-    parse_formula,
-    value_of,
 )
 
 # Cells that all formulas together may read. Beyond that the rest keep their saved results.

@@ -22,11 +22,11 @@ from generator.importer.import_results import ImportedTable
 from generator.importer.read.cell_edits import result_cell
 from generator.importer.recognise.last_balances import Closings
 from generator.importer.recognise.parsed_table import ParsedTable
+from generator.importer.workbooks.sheets.formula_values import Address
 from generator.read.formats.cells.amounts import read_amount
 from generator.read.formats.cells.grid import Cell, Grid, Workbook
 from generator.read.formats.cells.row_words import Role
 from generator.read.formats.cells.units import money_factor
-from generator.read.formats.sheets.formula_values import Address
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.row_data.book_balances import by_account
 from generator.read.grids.row_data.claim import Claim

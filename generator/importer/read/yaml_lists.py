@@ -11,6 +11,7 @@ from pathlib import PurePath
 from typing import Any, NamedTuple
 
 from generator.core.config.strict_yaml.yaml_document import read_yaml
+from generator.core.names.english_dictionary import Usage, usage_of
 from generator.core.values.item import DisclosureItem
 from generator.core.values.schemes import without_words
 from generator.core.values.surnames import SURNAMES
@@ -18,7 +19,6 @@ from generator.importer.recognise.row_batches import OF_ANY_PERIOD, OF_PAID_PERI
 from generator.importer.workbooks.open_file import SHEET_LIMIT
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.amounts import read_amount
-from generator.read.formats.cells.english_dictionary import Usage, usage_of
 from generator.read.formats.cells.grid import Grid, Workbook
 from generator.read.formats.cells.header_names import Vocabulary
 from generator.read.formats.cells.meanings.matcher import MeaningWords

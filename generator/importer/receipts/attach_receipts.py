@@ -30,10 +30,13 @@ from generator.core.values.receipt import (
 )
 from generator.core.values.resource import RegisterKind
 from generator.core.values.village import Village
+from generator.editing.edit_table import edited_table
+from generator.editing.next_version import EditError, NextVersion
 from generator.importer.receipts.clean_receipt import cleaned
 from generator.importer.receipts.cover_numbers import proposed_bars
 from generator.importer.receipts.read_invoices import UploadedFile, with_invoices
 from generator.importer.staging.preview_checks import public_phone_numbers
+from generator.ocr.reader import ocr_problem, use_models
 from generator.privacy.allowlist import load_allowances
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.leaks import Leak
@@ -46,14 +49,11 @@ from generator.privacy.redact.receipt_format import (
 from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.privacy_gate import finding_of
 from generator.privacy.scan.stored_names import always_new
-from generator.read.editing.edit_table import edited_table
-from generator.read.editing.next_version import EditError, NextVersion
 from generator.read.folders.find_files import County, walk_county
 from generator.read.folders.source_file import read_bytes
 from generator.read.formats.cells.damaged_text import CELL_LIMIT, FORMULA, UNSEEN
 from generator.read.formats.invoices.invoice import Invoice
 from generator.read.formats.invoices.invoice_text import amount_in
-from generator.read.formats.ocr.reader import ocr_problem, use_models
 from generator.read.formats.text_piece import NO_TEXT, UNCLEAR, Extracted, Notice, Piece
 from generator.read.mapping_versions import (
     mappings_of,

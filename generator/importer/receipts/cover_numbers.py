@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from generator.ocr.reader import read_picture
+from generator.ocr.text_lines import Box, Corner
 from generator.privacy.detectors.detect_personal_data import detect
 from generator.privacy.detectors.picture_numbers import ShownRow, shown_rows, text_in
 from generator.privacy.extractors.picture_text import holds_doubtful_number
 from generator.privacy.leaks import UNREADABLE
 from generator.privacy.redact.receipt_format import Bar
-from generator.read.formats.ocr.reader import read_picture
-from generator.read.formats.ocr.text_lines import Box, Corner
 from generator.read.formats.text_piece import UNREAD_CODE
 
 

@@ -8,14 +8,14 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
-from generator.check.books.named_party import (
+from generator.check.cross_checks.named_party import (
     has_legal_form,
     is_firm,
     is_go_between,
     payees_named,
     stands_in,
 )
-from generator.check.books.sameness import Sameness, sameness
+from generator.check.cross_checks.sameness import Sameness, sameness
 from generator.check.figures import money
 from generator.core.language import _, join_list, join_texts, ngettext
 from generator.core.values.column_mapping import ColumnMapping

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from generator.core.values.finding import FindingError
 from generator.importer.receipts.invoice_ofd import invoices_of_ofd
 from generator.importer.receipts.invoice_xml import invoice_of_xml, is_xml
+from generator.ocr.reader import qr_texts
 from generator.privacy.detectors.person_names import is_person
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.redact.receipt_format import FILE_LIMIT, PDF, form_of
@@ -14,7 +15,6 @@ from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.stored_names import always_new
 from generator.read.formats.invoices.invoice import Invoice, by_number
 from generator.read.formats.invoices.invoice_text import DOWNLOAD_CODE, as_seen, invoices_on_page
-from generator.read.formats.ocr.reader import qr_texts
 from generator.read.formats.text_piece import Piece
 from generator.read.registers.invoice_file import invoice_content
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from generator.importer.account.cell_dispositions import merged_dispositions
+from generator.importer.dispositions.cell_dispositions import merged_dispositions
 from generator.importer.recognise.draft_table import RecognisedWorkbook, draft_table, rows_of
 from generator.importer.recognise.import_context import SheetContext
 from generator.importer.recognise.parsed_table import ParsedTable

@@ -15,7 +15,7 @@ from generator.core.values.mapped_item import mapped_item
 from generator.core.values.period import Period
 from generator.core.values.record_text import TextRole
 from generator.core.values.village import Village
-from generator.importer.account.cell_dispositions import (
+from generator.importer.dispositions.cell_dispositions import (
     CellSpan,
     classify_cells,
     without_disposition,

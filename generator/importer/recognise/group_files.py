@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
+from generator.core.names.pinyin import typed
 from generator.core.values.book_kinds import OwnerKind, owner_identity, owner_kind, short_group_name
 from generator.core.values.period import is_slug
 from generator.core.values.resource import Package, Resource
@@ -16,7 +17,6 @@ from generator.core.values.village import Village
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.recognise.stored_groups import repeats_rows
 from generator.read.folders.overlapping_ledgers import owners_of
-from generator.read.formats.pinyin import typed
 from generator.subjects.finance.ledger_file import LedgerFile
 
 

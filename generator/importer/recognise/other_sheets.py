@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from generator.core.language import join_list
-from generator.importer.account.cell_dispositions import Disposition, whole_sheet
+from generator.importer.dispositions.cell_dispositions import Disposition, whole_sheet
 from generator.importer.recognise.draft_table import RecognisedWorkbook
 from generator.importer.recognise.import_context import ImportContext
 from generator.importer.recognise.parsed_table import ParsedTable

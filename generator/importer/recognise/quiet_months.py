@@ -16,8 +16,8 @@ from functools import cached_property
 from itertools import pairwise
 from typing import NamedTuple
 
-from generator.check.books.village_books import months_between
 from generator.check.calendar.obligations import nil_lines
+from generator.check.cross_checks.village_books import months_between
 from generator.core.values.period import Period, read_stem
 from generator.core.values.resource import Package, Resource
 from generator.core.values.table import ZERO

@@ -15,7 +15,7 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem
 from generator.core.values.record_text import RecordText, TextRole
 from generator.core.values.village import Village
-from generator.importer.account.cell_dispositions import Disposition, classify_cells, whole_sheet
+from generator.importer.dispositions.cell_dispositions import Disposition, classify_cells, whole_sheet
 from generator.importer.recognise.draft_accounts import draft_accounts
 from generator.importer.recognise.draft_table import RecognisedWorkbook, draft_table, rows_of
 from generator.importer.recognise.identity.english_titles import english_item, english_scheme

@@ -13,7 +13,7 @@ from generator.core.config.catalogue.schemas import Catalogue
 from generator.core.language import WordedError, _
 from generator.core.values.item import DisclosureItem
 from generator.core.values.resource import ONLINE, UNREGISTERED, RegisterKind
-from generator.read.editing.register_file import edited_register
+from generator.editing.register_file import edited_register
 from generator.read.formats.cells.damaged_text import harmless
 from generator.read.formats.csv_text import format_csv
 from generator.read.registers.publications_file import item_by_name, kept_register, read_register

@@ -13,7 +13,7 @@ from collections.abc import Iterator, Sequence
 from generator.check.reports.reading_text import reading_lines
 from generator.core.language import N_, _, join_texts, ngettext, translate_message, translate_term, with_title
 from generator.core.values.names import names_in, readers_language
-from generator.importer.account.source_lines import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD
+from generator.importer.dispositions.source_lines import LEFT_OUT, OPEN, TAKEN, UNDERSTOOD
 from generator.importer.import_results import ImportedDocument, ImportedTable
 from generator.importer.reports.sheet_forms import has_unread_lists
 from generator.read.documents.document_yaml import given_name, named_field, rows_of

@@ -34,7 +34,7 @@ from generator.core.language.counts import finding_counts
 from generator.core.language.json_wording import worded_json
 from generator.core.values.finding import Finding
 from generator.core.values.names import names_in, readers_language
-from generator.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan, Disposition
+from generator.importer.dispositions.cell_dispositions import DISPOSITION_WORDS, CellSpan, Disposition
 from generator.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
 from generator.importer.reports.document_report import (
     document_facts,

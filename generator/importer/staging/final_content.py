@@ -15,9 +15,9 @@ from dataclasses import dataclass
 from generator.core.values.entry_mark import REMARKS, with_mark
 from generator.core.values.finding import Finding
 from generator.core.values.table import Table
+from generator.editing.new_table import named_table
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.staging.import_target import ImportState, TargetFile
-from generator.read.editing.new_table import named_table
 from generator.read.grids.schema_roles import ledger_sides
 from generator.read.tables.canonical_rows import canonical_bytes
 from generator.read.tables.csv_file import read_csv

@@ -24,8 +24,8 @@ from generator.core.values.finding import Finding, Place
 from generator.core.values.item import TableSchema
 from generator.core.values.names import names_in
 from generator.core.values.resource import Publication, RegisterKind
+from generator.editing.register_file import named_line
 from generator.importer.recognise.parsed_table import ParsedTable
-from generator.read.editing.register_file import named_line
 from generator.read.formats.cells.damaged_text import harmless
 from generator.read.formats.csv_text import format_csv
 from generator.read.registers.publications_file import named_marker

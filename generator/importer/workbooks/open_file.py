@@ -13,6 +13,7 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.finding import Finding, FindingError, Place
 from generator.core.values.size_limits import LIMITS
 from generator.importer.workbooks.picture_sheet import FORM, is_picture, read_picture_grids
+from generator.importer.workbooks.sheets.stale_formulas import without_stale_results
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.grid import (
     BLANK,
@@ -26,7 +27,6 @@ from generator.read.formats.cells.grid import (
 )
 from generator.read.formats.cells.text_file import TextProblem, new_text, read_text_grid
 from generator.read.formats.office.zip_reader import UnpackError, ZipMembers
-from generator.read.formats.sheets.stale_formulas import without_stale_results
 from generator.read.formats.text_encodings import has_common_characters
 from generator.read.formats.text_piece import DAMAGED, ENCRYPTED, TOO_LARGE, ReadingLimits
 from generator.read.formats.yaml_table import YamlTable, as_csv, read_yaml_table, size_problem, yaml_table
@@ -140,7 +140,7 @@ def _open_xls(content: bytes, file: str) -> Workbook:
     names = ("Workbook", "Book", "WORKBOOK", "BOOK")
     if not any(name.encode("utf-16-le") in content for name in names):
         raise FindingError("sheet-damaged")
-    from generator.read.formats.sheets.xls_file import read_old_grids
+    from generator.importer.workbooks.sheets.xls_file import read_old_grids
 
     grids = without_stale_results(read_old_grids(content))
     has_macros = "_VBA_PROJECT".encode("utf-16-le") in content
@@ -148,8 +148,8 @@ def _open_xls(content: bytes, file: str) -> Workbook:
 
 
 def _open_zip(content: bytes, file: str) -> Workbook:
-    from generator.read.formats.sheets.xlsx_details import read_structure
-    from generator.read.formats.sheets.xlsx_package import read_workbook_parts
+    from generator.importer.workbooks.sheets.xlsx_details import read_structure
+    from generator.importer.workbooks.sheets.xlsx_package import read_workbook_parts
 
     package = ZipMembers(content, ReadingLimits(unpacked_bytes=XML_LIMIT))
     names = package.names
@@ -168,7 +168,7 @@ def _open_zip(content: bytes, file: str) -> Workbook:
     structure = read_structure(parts)
     if len(structure.sheets) > SHEET_LIMIT:
         raise FindingError("sheets-too-many", count=len(structure.sheets), limit=SHEET_LIMIT)
-    from generator.read.formats.sheets.xlsx_file import read_grids
+    from generator.importer.workbooks.sheets.xlsx_file import read_grids
 
     has_macros = any(name.endswith("vbaProject.bin") for name in names)
     has_pictures = any("/media/" in name for name in names)
@@ -182,7 +182,7 @@ def _is_ods(package: ZipMembers) -> bool:
 
 
 def _open_ods(parts: Iterable[bytes], file: str, names: Iterable[str] = ()) -> Workbook:
-    from generator.read.formats.sheets.ods_file import read_ods_grids
+    from generator.importer.workbooks.sheets.ods_file import read_ods_grids
 
     grids = without_stale_results(read_ods_grids(parts))
     has_macros = any(name.startswith("Basic/") for name in names)

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from generator.core.language import _
 from generator.core.values.finding import FindingError
+from generator.ocr.reader import PictureUnreadableError, cut_out, ocr_problem, read_picture
+from generator.ocr.text_lines import PictureText
 from generator.privacy.redact.receipt_format import ReceiptRejectedError, form_of
 from generator.read.formats.cells.grid import BLANK, Grid, SeenCell, text_cell
-from generator.read.formats.ocr.reader import PictureUnreadableError, cut_out, ocr_problem, read_picture
-from generator.read.formats.ocr.text_lines import PictureText
 
 FORM = "picture"
 PAGE_LIMIT = 40
@@ -63,7 +63,7 @@ def piece_of(content: bytes, number: int, cell: SeenCell) -> bytes:
 
 
 def _grid(text: PictureText, name: str) -> Grid:
-    from generator.read.formats.ocr.table_cells import table_cells
+    from generator.ocr.table_cells import table_cells
 
     rows = table_cells(text)
     width = max((max(row, default=0) for row in rows), default=0) + 1

@@ -19,8 +19,8 @@ from generator.check.arithmetic.continuity import (
     skips_a_period,
 )
 from generator.check.arithmetic.cross_table import CrossTotal
-from generator.check.books.stated_balances import disagreement
 from generator.check.check_village import CheckedVillage, check_village
+from generator.check.cross_checks.stated_balances import disagreement
 from generator.compare.changes.later_changes import LaterChange, later_changes
 from generator.compare.changes.snapshots import state_at_commit
 from generator.core.config.county_config import CountyConfig
@@ -28,10 +28,10 @@ from generator.core.git.cat_file import BlobReader
 from generator.core.git.run_git import git_lines
 from generator.core.values.finding import Finding
 from generator.core.values.resource import Package, Resource, in_order_of_parts
+from generator.editing.next_version import EditError
 from generator.importer.staging.preview_checks import with_staged
 from generator.importer.write.carry_forward import Known, caught_up_contents, sources_of
 from generator.importer.write.later_tables import CarriedTable, carried_table, staged_table
-from generator.read.editing.next_version import EditError
 
 # How many of a village's commits are searched for the figures that a table was written from.
 _COMMITS = 50

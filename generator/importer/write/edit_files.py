@@ -8,12 +8,12 @@ from generator.check.arithmetic.balances import RunningBalance
 from generator.core.git.committed_file import is_committed
 from generator.core.language import _
 from generator.core.values.list_people import names_recipients
+from generator.editing.edit_table import edited_table
+from generator.editing.new_table import new_table
+from generator.editing.next_version import EditError, NextVersion
+from generator.editing.written_closings import written_closings
 from generator.importer.import_results import ImportedTable, ImportReport
 from generator.importer.staging.import_target import ImportState, TargetFile
-from generator.read.editing.edit_table import edited_table
-from generator.read.editing.new_table import new_table
-from generator.read.editing.next_version import EditError, NextVersion
-from generator.read.editing.written_closings import written_closings
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.row_words import Role
 from generator.read.tables.canonical_rows import rows_by_column

@@ -8,7 +8,7 @@ from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
-from generator.check.books.named_party import persons_named
+from generator.check.cross_checks.named_party import persons_named
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import join_list
 from generator.core.values.receipt import ROLE

@@ -11,17 +11,17 @@ from datetime import date
 
 from generator.check.arithmetic.continuity import Continuity
 from generator.check.arithmetic.cross_table import CrossTotal
-from generator.check.books.stated_balances import disagreement
 from generator.check.check_village import check_village
+from generator.check.cross_checks.stated_balances import disagreement
 from generator.compare.changes.later_changes import LaterChange, later_changes
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.finding import Finding
 from generator.core.values.item import DisclosureItem
 from generator.core.values.resource import Package, Publication, Resource
+from generator.editing.edit_table import edited_table
+from generator.editing.next_version import EditError, NextVersion
 from generator.importer.staging.preview_checks import StagedTable, with_staged
 from generator.importer.write.carry_forward import carried_contents
-from generator.read.editing.edit_table import edited_table
-from generator.read.editing.next_version import EditError, NextVersion
 from generator.read.tables.canonical_rows import rows_by_column
 from generator.read.tables.table_reader import TableReader
 

@@ -6,10 +6,10 @@ from collections.abc import Callable, Mapping, Sequence
 from operator import eq
 
 from generator.core.values.item import DisclosureItem, Field
+from generator.editing.continued_rows import ContinuedRows
+from generator.editing.pairing import comparable_row
 from generator.importer.staging.table_csv import Row
 from generator.importer.write.keep_parties import Names
-from generator.read.editing.continued_rows import ContinuedRows
-from generator.read.editing.pairing import comparable_row
 from generator.read.tables.row_matching import RowMatching
 
 

@@ -7,11 +7,11 @@ from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.system.write_together import write_together
+from generator.editing.register_file import edited_register
 from generator.importer.import_results import EmptyPeriod, ImportedTable, ImportReport
 from generator.importer.staging.import_target import ImportState
 from generator.importer.staging.register_entry import register_path, with_line
 from generator.privacy.scan.private_folders import remove_list_leftovers
-from generator.read.editing.register_file import edited_register
 from generator.read.registers.publications_file import empty_register, kept_register
 
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from generator.core.config.catalogue.chart import SUB_ACCOUNTS, read_title
+from generator.core.names.find_names import find_names
 from generator.core.system.lazy_regex import lazy_regex
 from generator.privacy.detectors.person_names import named_persons
-from generator.read.formats.cells.find_names import find_names
 
 _WORD = lazy_regex(r"[^\W\d_]+")
 # A sub-account may also be a kind of money or a place that begins with a surname: 卫生费, 杨家湾.

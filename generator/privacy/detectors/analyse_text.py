@@ -44,7 +44,7 @@ def analyse_text(text: str) -> TextAnalysis:
 @lru_cache(maxsize=8_192)
 def every_name(text: str) -> tuple[Span, ...]:
     """Return where a text names people, whatever it says of them and whatever their role."""
-    from generator.read.formats.cells.find_names import find_names
+    from generator.core.names.find_names import find_names
 
     spans = find_names(plain_text(text))
     if distinct_words(text):

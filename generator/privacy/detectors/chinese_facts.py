@@ -9,12 +9,12 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 
+from generator.core.names.find_names import doubtful_among, find_names
 from generator.core.system.lazy_regex import lazy_regex
 from generator.privacy.detectors.fact_words import stated_facts
 from generator.privacy.detectors.normalise import plain_text
 from generator.privacy.detectors.text_analysis import Span, TextAnalysis, most_sensitive
 from generator.privacy.leaks import Match
-from generator.read.formats.cells.find_names import doubtful_among, find_names
 
 _JOB_TITLES = (
     "主任|书记|支书|委员|会计|出纳|文书|[组站所镇乡县村校院局队]长|干部|医生|村医|大夫|护士|老师|律师|警官|"

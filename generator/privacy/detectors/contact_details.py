@@ -145,7 +145,7 @@ def _wechat_ids(text: str) -> Iterator[Match]:
 
 def _is_handle(word: str) -> bool:
     """Return whether what follows "WeChat" is somebody's ID, and not a word such as "payment"."""
-    from generator.read.formats.cells.english_dictionary import Usage, usage_of
+    from generator.core.names.english_dictionary import Usage, usage_of
 
     parts = set(word.lower().split("-")) - listed("ordinary")
     return any(not part.isalpha() or usage_of(part) is Usage.UNKNOWN for part in parts)

@@ -43,9 +43,9 @@ def names_in_cell(cell: str) -> tuple[str, ...]:
 
 def may_be_person(cell: str) -> bool:
     """Return whether a cell below a heading such as Payee may be a person, and not a firm or an office."""
+    from generator.core.names.english_dictionary import Usage, usage_of
     from generator.privacy.detectors.analyse_text import every_name
     from generator.privacy.detectors.english.words import is_listed, words_of
-    from generator.read.formats.cells.english_dictionary import Usage, usage_of
 
     text = _NOTE.sub("", cell).strip()
     if _is_chinese(text) and not names_in_cell(cell):
@@ -64,8 +64,8 @@ def may_be_person(cell: str) -> bool:
 
 def _is_chinese_firm(text: str) -> bool:
     """Return whether a payee ends as a firm or an office does. A firm may begin with its founder's name."""
+    from generator.core.names.find_names import find_names, is_common_word
     from generator.privacy.detectors.person_names import named_persons
-    from generator.read.formats.cells.find_names import find_names, is_common_word
 
     if named_persons(text) or any(start > 0 for start, _end in find_names(text)):
         return False
@@ -94,7 +94,7 @@ def _letter_bytes(text: str) -> int:
 
 
 def _chinese_names(text: str) -> tuple[str, ...]:
-    from generator.read.formats.cells.find_names import find_names
+    from generator.core.names.find_names import find_names
     from generator.read.formats.cells.simplified import simplified
 
     spans = find_names(simplified(text))

@@ -16,6 +16,7 @@ from typing import NamedTuple
 from urllib.parse import unquote
 
 from generator.core.system.lazy_regex import lazy_regex
+from generator.ocr.text_lines import Box, Code, PictureText, TextLine
 from generator.privacy.detectors.check_digits import is_mobile
 from generator.privacy.detectors.detect_personal_data import detect, detect_row
 from generator.privacy.detectors.joined_numbers import (
@@ -30,7 +31,6 @@ from generator.privacy.detectors.joined_numbers import (
 from generator.privacy.detectors.normalise import normalise
 from generator.privacy.detectors.number_labels import NumberLabel, label_before
 from generator.privacy.leaks import Match
-from generator.read.formats.ocr.text_lines import Box, Code, PictureText, TextLine
 
 # In heights of a line: the widest gap between groups of one number, and the farthest next line.
 _MAX_GAP = 2.5

@@ -14,13 +14,13 @@ from pypdf import PageObject, PdfReader
 from pypdf.generic import DictionaryObject, IndirectObject, StreamObject
 
 from generator.core.values.finding import SetupError
+from generator.ocr.reader import codes_drawn, ocr_problem, qr_texts, reads_codes
+from generator.ocr.text_lines import Box, Corner, Shape
 from generator.privacy.detectors.joined_numbers import rejoined_lines
 from generator.privacy.extractors.image_metadata import read_packet
 from generator.privacy.extractors.picture_text import code_pieces, read_shown_text
 from generator.read.formats.cells.look_alikes import without_look_alikes
 from generator.read.formats.invoices.invoice_text import PlacedText
-from generator.read.formats.ocr.reader import codes_drawn, ocr_problem, qr_texts, reads_codes
-from generator.read.formats.ocr.text_lines import Box, Corner, Shape
 from generator.read.formats.raw_runs import raw_runs
 from generator.read.formats.text_piece import (
     DAMAGED,

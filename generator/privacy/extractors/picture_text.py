@@ -9,11 +9,11 @@ import math
 import re
 from collections.abc import Callable, Iterator, Sequence
 
+from generator.ocr.reader import PictureUnreadableError, ocr_problem, read_picture
+from generator.ocr.text_lines import Code, Corner, PictureText, TextLine
 from generator.privacy.detectors.detect_personal_data import detect_row
 from generator.privacy.detectors.number_labels import NumberLabel, label_of_heading
 from generator.privacy.detectors.picture_numbers import blanked, shown_rows, text_in
-from generator.read.formats.ocr.reader import PictureUnreadableError, ocr_problem, read_picture
-from generator.read.formats.ocr.text_lines import Code, Corner, PictureText, TextLine
 from generator.read.formats.text_piece import (
     DAMAGED,
     NO_CODE_READER,

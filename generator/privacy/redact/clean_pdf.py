@@ -9,8 +9,8 @@ from typing import Any
 from pypdf import PageObject, PdfReader, PdfWriter
 from pypdf.generic import ArrayObject, DictionaryObject, IndirectObject, StreamObject
 
+from generator.privacy.redact.jpeg_metadata import bare_jpeg
 from generator.privacy.redact.receipt_format import Bar, ReceiptRejectedError
-from generator.read.formats.jpeg_metadata import bare_jpeg
 
 KIND = "pdf"
 PAGE_LIMIT = 20

@@ -18,6 +18,7 @@ from generator.core.language.findings.privacy_findings import (
 from generator.core.values.finding import Finding, Place, Severity
 from generator.core.values.site import AFTER, File
 from generator.core.values.village import Contact, Township, Village
+from generator.ocr.reader import use_models
 from generator.privacy.allowed_in_pages import page_allowances
 from generator.privacy.allowlist import Allowlist, load_allowances
 from generator.privacy.detectors.detect_personal_data import office_lines
@@ -29,7 +30,6 @@ from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.listed_names import listed_name_leaks, notes_in
 from generator.privacy.scan.scan_folder import scan_entries
 from generator.read.folders.find_files import County, VillageFiles, public_contacts
-from generator.read.formats.ocr.reader import use_models
 from generator.read.registers.receipt_store import ReceiptFolder
 from generator.read.stems.village_files import list_files
 

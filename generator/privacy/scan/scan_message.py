@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator
 from pathlib import Path
 
+from generator.core.names.find_names import find_names
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.finding import Severity
 from generator.privacy.detectors.normalise import plain_text
@@ -13,7 +14,6 @@ from generator.privacy.leaks import COMMIT_MESSAGE, LISTED_NAME, Leak
 from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.stored_names import always_new
 from generator.privacy.scan.tally import Tally
-from generator.read.formats.cells.find_names import find_names
 from generator.read.formats.text_piece import Piece
 
 # A line such as "Signed-off-by: Name <address>" names an author, who may also receive a subsidy.

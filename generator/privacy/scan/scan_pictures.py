@@ -15,11 +15,11 @@ from pathlib import Path
 from generator.core.system.cache_file import read_cache, write_cache
 from generator.core.system.parallel_map import parallel_map
 from generator.core.values.finding import HaltError, Severity
+from generator.ocr.reader import models_folder, ocr_cache_folder, ocr_problem, use_models
 from generator.privacy.allowlist import Allowlist, ruleset_hash
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.leaks import Leak
 from generator.privacy.scan.leak_scanner import LeakScanner
-from generator.read.formats.ocr.reader import models_folder, ocr_cache_folder, ocr_problem, use_models
 from generator.read.formats.text_piece import ReadingLimits
 
 

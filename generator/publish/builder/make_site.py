@@ -24,12 +24,12 @@ from generator.core.values.shown_records import NAME as SHOWN
 from generator.core.values.site import File, Site
 from generator.core.values.village import Superiors, Village
 from generator.privacy.leaks import Leak
+from generator.privacy.redact.jpeg_metadata import is_bare_jpeg
 from generator.privacy.scan.privacy_gate import PrivacyGate
 from generator.publish.builder.closed_lists import closed_files
 from generator.publish.builder.county_appearance import read_county_appearance
 from generator.publish.builder.jobs import BuildContext
 from generator.read.folders.find_files import VillageFiles
-from generator.read.formats.jpeg_metadata import is_bare_jpeg
 from generator.read.package_reader import PackageReader
 from generator.read.village_receipts import read_with_receipts
 from generator.render.data.load_village import load_village

@@ -12,6 +12,7 @@ from generator.core.language import for_user, in_user_language
 from generator.core.system.console import Console
 from generator.core.system.verbose import is_verbose
 from generator.core.values.clock import Clock
+from generator.ocr.reader import use_models
 from generator.privacy.leaks import has_errors
 from generator.privacy.printed_paths import without_personal_paths
 from generator.publish.builder.build_county import AuditWithWorklist
@@ -25,7 +26,6 @@ from generator.publish.releases.publish_site import PublishResult, UnchangedSite
 from generator.publish.steps.build_step import build_and_report, build_quietly
 from generator.publish.steps.publish_options import publish_options
 from generator.publish.steps.publish_step import publish_and_report
-from generator.read.formats.ocr.reader import use_models
 
 # Output, and the program's own folders.
 NOT_SCANNED = (".git", "site", "site-audit", "build", "public", ".venv", ".cache")

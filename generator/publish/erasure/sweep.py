@@ -227,7 +227,7 @@ def _sweep_repository(
         # Delete the last nightly report, because its findings quote cells.
         (folder / "cunwu-night.txt").unlink(missing_ok=True)
     if any(record.removed for record in records):
-        from generator.read.formats.ocr.reader import ocr_cache_folder
+        from generator.ocr.reader import ocr_cache_folder
 
         shutil.rmtree(ocr_cache_folder().parent, ignore_errors=True)
     remains = stored_remains(top_folder, records)

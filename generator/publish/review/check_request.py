@@ -13,12 +13,12 @@ from generator.core.git.git_log import is_shallow
 from generator.core.git.queries import find_top
 from generator.core.language import _
 from generator.core.values.finding import Finding, SetupError
+from generator.ocr.reader import use_models
 from generator.privacy.allowlist import load_allowances
 from generator.privacy.purge.erased_history import check_push
 from generator.privacy.scan.scan_git import scan_range
 from generator.publish.review.request_comment import Review
 from generator.publish.review.request_review import RequestReview
-from generator.read.formats.ocr.reader import use_models
 
 
 def check_request(proposal: ProposedMerge, *, day: date, workers: int) -> tuple[list[Finding], Review]:

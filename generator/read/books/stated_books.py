@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 
+from generator.core.legacy.reading_options import reading_options
 from generator.core.values.item import Field
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 from generator.read.folders.shown_files import ShownFiles
 from generator.read.folders.stored_files import book_in_name, with_short_group
-from generator.read.stored.reading_options import reading_options
 from generator.read.tables.table_reader import TableReader
 
 

@@ -53,7 +53,7 @@ def _across_files(ledgers: list[Resource]) -> Iterable[Resource]:
     from generator.read.books.split_books import with_split_books
 
     if any(ledger.filing.is_kept_apart for ledger in ledgers):
-        from generator.read.books.continued_apart import with_later_files_apart
+        from generator.read.books.legacy_continuations import with_later_files_apart
 
         ledgers = with_later_files_apart(ledgers)
     return with_split_books(ledgers)

@@ -1,8 +1,8 @@
 """Looks up in the publication log which versions of a record have been published.
 
 The *edition of the readers* identifies the version of the reading rules that published a file; see
-``stored.reading_options``. A record's *aspects* are the "key=value" text in which the log says how it was
-shown.
+``core.legacy.reading_options``. A record's *aspects* are the "key=value" text in which the log says how it
+was shown.
 """
 
 from __future__ import annotations

@@ -1,1 +1,1 @@
-"""Parsers for input files: spreadsheets, office documents and images."""
+"""Parsers for input files: CSV, YAML, Markdown and office documents."""

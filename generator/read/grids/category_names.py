@@ -6,9 +6,9 @@ from collections.abc import Collection
 from functools import lru_cache
 
 from generator.core.config.catalogue.chart import resembles_account
+from generator.core.names.find_names import Span, find_names
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.surnames import SURNAMES
-from generator.read.formats.cells.find_names import Span, find_names
 
 # Money that is owed or held, which villages record by debtor or creditor. This classifies nothing.
 _DEBT = lazy_regex(

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from generator.core.names.pinyin import is_pinyin, is_spelt_in
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.book_kinds import OwnerKind, owner_kind
 from generator.core.values.village import Village
 from generator.read.formats.cells.group_titles import describes_table
 from generator.read.formats.cells.normalise_label import folded, normalise_label
-from generator.read.formats.pinyin import is_pinyin, is_spelt_in
 
 # Matches the name of a village or community. The name must start a phrase, or follow a date or the name of a
 # township or county. 村民小组 (villagers' group) is not a village.

@@ -97,5 +97,5 @@ def rows_by_column(canonical: bytes) -> tuple[list[str], list[dict[str, str]]]:
 
 
 def canonical_bytes(header: Sequence[str], rows: Iterable[Mapping[str, str]]) -> bytes:
-    """Return rows in the canonical form. To change a stored file, use ``read/editing/`` instead."""
+    """Return rows in the canonical form. To change a stored file, use ``editing/`` instead."""
     return format_csv([header, *([row.get(name, "") for name in header] for row in rows)]).encode()

@@ -10,8 +10,8 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any
 
-from generator.check.books.meetings import lacks_majority, meetings_of, shortfalls
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.meetings import lacks_majority, meetings_of, shortfalls
+from generator.check.cross_checks.village_books import Books
 from generator.check.elections.quorum import SHORT_VOTES
 from generator.core.language import _
 from generator.core.values.resource import Resource

@@ -6,10 +6,10 @@ import re
 from functools import lru_cache
 
 from generator.core.config.catalogue.forbidden_columns import is_person_heading
+from generator.core.names.find_names import find_names
 from generator.core.values.item import TableSchema
 from generator.core.values.per_village import per_village
 from generator.privacy.detectors.normalise import plain_text
-from generator.read.formats.cells.find_names import find_names
 from generator.render.answers.answer import Answer
 
 # 付保洁费 means "paid for cleaning", but 付 ("pay") is a surname too, and 保洁 ("cleaning") could be a given

@@ -7,8 +7,8 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from generator.check.arithmetic.row_arithmetic import Sums
-from generator.check.books.meetings import Decided, meetings_of
-from generator.check.books.things import things_of
+from generator.check.cross_checks.meetings import Decided, meetings_of
+from generator.check.cross_checks.things import things_of
 from generator.core.language import _
 from generator.core.values.item import TableSchema
 from generator.core.values.resource import Resource

@@ -25,7 +25,7 @@ from generator.check.arithmetic.balances import (
 from generator.check.arithmetic.sides import categories_of
 from generator.check.arithmetic.table_totals import statement_lines, totals_of
 from generator.check.arithmetic.village_balance import balance_on, closing_balances
-from generator.check.books.ledger_balances import ledger_balances
+from generator.check.cross_checks.ledger_balances import ledger_balances
 from generator.core.language import _, translate_term
 from generator.core.values.period import Period
 from generator.core.values.resource import Package, Resource, WordLine

@@ -35,12 +35,12 @@ from generator.privacy.detectors.named_facts import TITLE, Cells
 from generator.privacy.detectors.row_prefilter import may_mask_table, rows_to_mask
 from generator.privacy.extractors.titles import table_titles
 from generator.privacy.leaks import ACCOUNT, CONTACT, DETAIL_KINDS, LISTED_NAME, NAMED_KINDS
-from generator.privacy.redact.mask_files import masked_file
-from generator.privacy.stored.digested_masks import (
+from generator.privacy.legacy.digested_masks import (
     digested_line,
     digested_resource,
     keeping_details,
 )
+from generator.privacy.redact.mask_files import masked_file
 from generator.read.formats.decode_text import decode_or_none
 from generator.read.formats.yaml_table import as_csv
 from generator.render.data.shown_words import shown_resource

@@ -16,9 +16,9 @@ from hashlib import sha256
 from typing import Any, TypeVar, TypeVarTuple
 
 from generator.check.bank_marks.standing_marks import Reconciled, reconciled_pages
-from generator.check.books.village_books import Books
 from generator.check.calendar.obligations import Obligation, first_owed_day
 from generator.check.check_village import CheckedVillage
+from generator.check.cross_checks.village_books import Books
 from generator.compare.changes.rows.redaction import without_names
 from generator.compare.corrections.correction_kinds import (
     NO_CORRECTIONS,

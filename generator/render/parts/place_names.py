@@ -8,8 +8,8 @@ from itertools import product
 from typing import TYPE_CHECKING
 
 from generator.core.language import _, translate_term, with_qualifier
+from generator.core.names.pinyin import spelling, typed
 from generator.core.values.village import Township, Village
-from generator.read.formats.pinyin import spelling, typed
 from generator.read.grids.village_names import without_kind
 from generator.render.parts.page_language import is_english_page
 

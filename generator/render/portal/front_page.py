@@ -17,10 +17,10 @@ from typing import Any
 from generator.compare.corrections.site_change_phrases import public_lines
 from generator.core.config.settings import Settings
 from generator.core.language import _, translate_term
+from generator.core.names.pinyin import letter_of, order_of, typed
 from generator.core.values.site import Page
 from generator.core.values.site_change import ChangeOfSite
 from generator.core.values.village import Township
-from generator.read.formats.pinyin import letter_of, order_of, typed
 from generator.render.cached_parts import LazyPage, Remember, by_township, made_of
 from generator.render.parts.links import ListLink, MenuEntry
 from generator.render.parts.number_text import day

@@ -9,9 +9,9 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator.core.language import _, ngettext
+from generator.core.names.pinyin import typed
 from generator.core.values.village import Township
 from generator.read.formats.money.currencies import is_foreign_currency
-from generator.read.formats.pinyin import typed
 from generator.render.parts.links import township_punctuality_url
 from generator.render.parts.number_text import aligned_headline, day_beside
 from generator.render.parts.owner_scope import scope_text

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from datetime import date
 from decimal import Decimal
 
-from generator.check.books.officers import ROSTER, SUPERVISORS
+from generator.check.cross_checks.officers import ROSTER, SUPERVISORS
 from generator.core.language import (
     _,
     as_sentence,

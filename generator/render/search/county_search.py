@@ -14,9 +14,9 @@ from typing import Any, TypeAlias
 
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _
+from generator.core.names.pinyin import order_of, spelling
 from generator.core.values.site import File, Page
 from generator.core.values.village import Township
-from generator.read.formats.pinyin import order_of, spelling
 from generator.render.cached_parts import CachedPageGroup, Remember, by_township, without_cache
 from generator.render.parts.links import PUNCTUALITY, ListLink, township_figures_url
 from generator.render.parts.page_language import is_english_page

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
+from generator.core.names.pinyin import common_characters
 from generator.core.values.site import File
-from generator.read.formats.pinyin import common_characters
 from generator.render.search.village_search import compact, search_url
 
 _SOURCE = Path(__file__).with_name("synonyms.txt")

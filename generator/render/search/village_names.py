@@ -12,10 +12,10 @@ from itertools import groupby
 from typing import NamedTuple
 
 from generator.core.language import _, pgettext
+from generator.core.names.pinyin import letter_of, order_of, spelling
 from generator.core.system.file_stats import digest
 from generator.core.values.site import File, Page
 from generator.core.values.village import Township
-from generator.read.formats.pinyin import letter_of, order_of, spelling
 from generator.read.grids.village_names import without_kind
 from generator.render.parts.links import ListLink
 from generator.render.parts.pagination import local_titles, part_url, parts_of, township_titles

@@ -9,9 +9,9 @@ from itertools import groupby
 from typing import Any
 
 from generator.core.language import _, pgettext, translate_term
+from generator.core.names.pinyin import letter_of, order_of
 from generator.core.values.resource import Resource
 from generator.core.values.site import TITLES, File, NavEntry, Page
-from generator.read.formats.pinyin import letter_of, order_of
 from generator.read.grids.village_names import without_kind
 from generator.render.answers.documents import lapse_of, title_notes
 from generator.render.answers.editions import edition_name, edition_note, edition_of, may_be_quoted

@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from decimal import Decimal
 from typing import NamedTuple
 
-from generator.check.books.meetings import Result
+from generator.check.cross_checks.meetings import Result
 from generator.core.language import _, join_clauses, translate_term
 from generator.core.values.table import ZERO
 from generator.render.answers.answer import AnswerLine

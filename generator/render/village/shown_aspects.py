@@ -16,8 +16,8 @@ from markupsafe import escape
 from generator.check.arithmetic.balances import balance_check
 from generator.check.arithmetic.own_words import words_set_apart
 from generator.check.calendar.obligations import Obligation, legal_basis_of
-from generator.check.stored.digested_categories import lines_read_by_chart
-from generator.check.stored.newer_checks import is_newly_refused
+from generator.check.legacy.digested_categories import lines_read_by_chart
+from generator.check.legacy.newer_checks import is_newly_refused
 from generator.compare.changes.rows.manual_changes import MONEY_ROLES
 from generator.compare.corrections.register_aspects import nil_aspects, register_aspects
 from generator.compare.versions.public_versions import record_name

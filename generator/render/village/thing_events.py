@@ -12,7 +12,7 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from generator.check.arithmetic.row_arithmetic import Counts
-from generator.check.books.meetings import Result
+from generator.check.cross_checks.meetings import Result
 from generator.core.language import _, join_clauses, join_list, join_statements, translate_term
 from generator.core.values.spoken_references import is_sayable
 from generator.render.answers.documents import head_cell, meetings_named, title_notes

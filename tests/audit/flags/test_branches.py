@@ -9,7 +9,7 @@ from generator.audit.flags.payments.shared_payees import SharedPayee
 from generator.audit.flags.payments.split_spending import SplitSpending
 from generator.audit.flags.works.split_works import SplitWorks
 from generator.audit.flags.works.tenders import BuilderNotWinner, SoleValidOffer
-from generator.check.books.sameness import party_groups, same_party
+from generator.check.cross_checks.sameness import party_groups, same_party
 from tests.support.flags.books import books_of, ledger, raised
 from tests.support.flags.officers import parties
 from tests.support.flags.registers import table, tender

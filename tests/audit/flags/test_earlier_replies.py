@@ -9,7 +9,7 @@ from decimal import Decimal
 import pytest
 
 from generator.audit.flags.flag_log import FlagState, parse_flag_log
-from generator.audit.flags.stored.change_days import ChangeDays
+from generator.audit.flags.legacy.change_days import ChangeDays
 from generator.core.values.flag import Flag, FlaggedRow
 from tests.support.git.repositories import Repo
 

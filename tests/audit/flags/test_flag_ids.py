@@ -12,7 +12,7 @@ import pytest
 from generator.audit.flags import find_flags
 from generator.audit.flags.find_flags import village_flags
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.flag import Flag
 from tests.support.counties import sample_config
 from tests.support.flags.books import books_of, ledger

@@ -15,7 +15,7 @@ from generator.audit.flags.flag_log import FlagLog, Step, StepKind, parse_flag_l
 from generator.audit.pages.question_views import QuestionViews
 from generator.audit.pages.worklist import gather_worklist
 from generator.audit.pages.worklist_addresses import Addresses
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.flag import Flag
 from generator.read.folders.find_files import County
 from tests.support.flags.books import AS_OF, books_of, ledger

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from generator.audit.flags.find_flags import village_flags
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.finding import Finding, Place, Severity
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.money_tables import meeting

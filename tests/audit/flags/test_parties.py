@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from generator.check.books.officers import officers_named
-from generator.check.books.parties import fitted_parties, parties_of
+from generator.check.cross_checks.officers import officers_named
+from generator.check.cross_checks.parties import fitted_parties, parties_of
 from generator.read.registers.party_file import read_party_lines
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.officers import DIRECTOR, roster

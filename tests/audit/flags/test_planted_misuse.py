@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from generator.audit.flags.find_flags import county_flags, village_flags
-from generator.check.books.village_books import Books
 from generator.check.check_village import check_village
+from generator.check.cross_checks.village_books import Books
 from tests.support.counties import ROOT, sample_packages
 from tests.support.flags.books import AS_OF, books_of
 from tests.support.flags.entries import cash, paid, receipt

@@ -13,8 +13,8 @@ import pytest
 
 from generator.audit.flags.find_flags import county_flags, village_flags
 from generator.audit.flags.registry import RED_FLAGS
-from generator.check.books.village_books import Books
 from generator.check.check_village import check_village
+from generator.check.cross_checks.village_books import Books
 from generator.commands.county.manual_parts import red_flag_section
 from generator.core.values.item import Field
 from generator.core.values.table import Table

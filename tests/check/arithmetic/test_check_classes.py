@@ -79,7 +79,7 @@ def test_only_a_few_modules_read_checks_as_they_are_written():
     assert readers == {
         "core/values/item.py",
         "check/check.py",
-        "check/stored/newer_checks.py",  # compares them with what 0.1 made of them
+        "check/legacy/newer_checks.py",  # compares them with what 0.1 made of them
         "core/config/catalogue/row_rules.py",  # tells the reader, below the checks, of totals and accounts
         "core/config/county_config.py",  # lies below the checks; looks up articles and thresholds
         "read/record_path.py",  # only compares them, to see whether a schema was edited

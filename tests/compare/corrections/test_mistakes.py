@@ -9,7 +9,7 @@ import pytest
 from generator.audit.flags.corrections.changed_records import VanishedRows
 from generator.audit.flags.corrections.corrected_books import CorrectedBooks
 from generator.audit.flags.corrections.correction_cases import CorrectionCase
-from generator.audit.flags.stored.former_flags import former_flags
+from generator.audit.flags.legacy.former_flags import former_flags
 from generator.compare.corrections.mistakes import count_mistakes, mistakes_of
 from generator.compare.corrections.moved_money import moved_money
 from tests.support.pages.corrections import LINE, Corrections

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from generator.importer.account.source_lines import OPEN
+from generator.importer.dispositions.source_lines import OPEN
 from generator.importer.documents.reading.text_source import DocumentTable, Paragraph, read_source
 from generator.importer.documents.recognise_document import recognise_document
 from generator.read.documents.document_yaml import rows_of

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from generator.editing.next_version import EditError
 from generator.importer.documents.keep_format import in_format_of
 from generator.read.documents.document_yaml import fields_of
-from generator.read.editing.next_version import EditError
 from tests.support.counties import sample_config
 
 ELECTION = """\

@@ -11,9 +11,9 @@ import xlwt
 
 from generator.core.values.item import Field
 from generator.importer.workbooks.open_file import open_workbook
+from generator.importer.workbooks.sheets.shared_formulas import SheetFormulas, in_a1_notation
 from generator.read.formats.cells.cell_parser import CellProblem, ParseOptions, read_cell
 from generator.read.formats.cells.grid import text_cell
-from generator.read.formats.sheets.shared_formulas import SheetFormulas, in_a1_notation
 
 MONEY = Field("金额", "number", {}, unit="元", step=Decimal("0.01"))
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from generator.core.names.find_names import find_names
 from generator.privacy.detectors.person_names import is_person, named_persons
-from generator.read.formats.cells.find_names import find_names
 
 
 @pytest.mark.parametrize("name", ["王某甲", "王䶮", "王𬱖", "䶮某乙", "𬱖某", "李𬱖䶮"])

@@ -7,10 +7,10 @@ from datetime import date
 import pytest
 
 from generator.check.arithmetic.balances import flows_of
-from generator.check.books.reminders import statement_reminders
-from generator.check.books.village_books import Books
 from generator.check.calendar.obligations import missing_periods
 from generator.check.check_village import check_tables
+from generator.check.cross_checks.reminders import statement_reminders
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.resource import Package
 from generator.read.folders.find_files import VillageFiles, walk_county
 from generator.read.folders.source_file import SourceFile

@@ -10,7 +10,7 @@ import pytest
 from click.testing import CliRunner, Result
 
 from generator.audit.flags.find_flags import village_flags
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.commands.clerk.import_sheets import import_sheets
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.values.resource import Package

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.render.answers.ledger_payments import Payment, payments_of, standing
 from generator.render.data.village_data import VillageData
 from tests.support.pages.answers import text_of

@@ -10,7 +10,7 @@ from PIL import Image
 
 from generator.core.values.receipt import stored_name
 from generator.core.values.site import File
-from generator.read.formats.jpeg_metadata import is_bare_jpeg
+from generator.privacy.redact.jpeg_metadata import is_bare_jpeg
 from tests.support.pages.answers import PROJECTS
 from tests.support.pages.drawing import SmallCounty, file_at, page_at
 

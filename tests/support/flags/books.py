@@ -9,8 +9,8 @@ from decimal import Decimal
 from pathlib import Path
 
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.village_books import Books, months_between
 from generator.check.check_village import check_village
+from generator.check.cross_checks.village_books import Books, months_between
 from generator.core.values.flag import Flag
 from generator.core.values.village import Village
 from generator.read.package_reader import PackageReader

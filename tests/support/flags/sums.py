@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.flag import Flag
 from tests.support.flags.books import books_of, ledger
 from tests.support.flags.registers import document

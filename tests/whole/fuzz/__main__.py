@@ -22,7 +22,7 @@ ROOT = Path(__file__).parents[3]
 # The modules whose branches guide the search.
 _READERS = (
     "formats.office",
-    "formats.sheets",
+    "workbooks.sheets",
     "number_format",
     "cells.grid",
     "numerals",

@@ -15,6 +15,7 @@ from functools import partial
 
 from generator.importer.documents.reading.text_source import SourceError, grid_blocks, read_source
 from generator.importer.workbooks.open_file import open_workbook
+from generator.importer.workbooks.sheets.xlsx_package import packed
 from generator.privacy.extractors.extract import read_file
 from generator.read.formats.cells.grid import (
     day_cell,
@@ -24,7 +25,6 @@ from generator.read.formats.cells.grid import (
     text_cell,
 )
 from generator.read.formats.cells.number_format import plain_places, shown_in, shows_red
-from generator.read.formats.sheets.xlsx_package import packed
 
 ZIP = b"PK\x03\x04"
 _NUMBERS = (0.0, 234.5, -0.0005, 999999999999999.0, 5e-324)

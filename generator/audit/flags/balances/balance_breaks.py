@@ -12,8 +12,8 @@ from itertools import groupby, pairwise
 from typing import NamedTuple
 
 from generator.check.arithmetic.continuity import carried_flows
-from generator.check.books.sameness import same_party
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.sameness import same_party
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.values.finding import Finding
 from generator.core.values.resource import Resource

@@ -14,10 +14,10 @@ from generator.audit.flags.flagged_rows import lasting_name
 from generator.audit.flags.likeness import total_of
 from generator.audit.flags.payments.advances import OWED_TO_US
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.links import links_of
-from generator.check.books.meetings import meetings_of
-from generator.check.books.things import things_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import links_of
+from generator.check.cross_checks.meetings import meetings_of
+from generator.check.cross_checks.things import things_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from generator.audit.flags.corrections.correction_cases import correction_cases
-from generator.check.books.village_books import LEDGER, Books
 from generator.check.calendar.obligations import obligations_of
 from generator.check.check_village import CheckedVillage
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.compare.changes.rows.file_diff import FileChanges
 from generator.compare.changes.rows.redaction import without_names
 from generator.compare.corrections.correction_kinds import Correction, CorrectionHistory

@@ -16,7 +16,7 @@ from generator.audit.flags.corrections.corrected_books import CorrectedBooks
 from generator.audit.flags.corrections.corrected_rows import corrected_rows
 from generator.audit.flags.corrections.correction_cases import CorrectionCase
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.compare.changes.record_change import edits_digest
 from generator.compare.corrections.correction_kinds import Correction, CorrectionKind

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from generator.audit.flags.corrections.changed_figures import DECISION, changed_figures
 from generator.audit.flags.corrections.changed_records import CORRECTION_FLAGS, LargeCorrection
 from generator.audit.flags.corrections.corrected_books import CorrectedBooks
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.compare.changes.amounts import changed_cells
 from generator.compare.changes.rows.table_diff import CellChange
 from generator.compare.corrections.correction_kinds import Correction

@@ -8,8 +8,8 @@ from decimal import Decimal
 
 from generator.audit.flags.evidence.invoice_cover import Limits, overpaid, sharing
 from generator.audit.flags.evidence.packed_rows import ReceiptUse
-from generator.check.books.links import words_in
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import words_in
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.core.values.receipt import Receipt
 from generator.read.formats.invoices.invoice import Invoice, by_number
 from generator.read.registers.invoice_file import Invoices, village_invoices

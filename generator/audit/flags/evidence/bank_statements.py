@@ -21,8 +21,8 @@ from generator.audit.flags.flagged_rows import flagged_row
 from generator.audit.flags.red_flag import LARGE_EXPENSE, RedFlag
 from generator.check.bank_marks.bank_ledger import LedgerMonth, bank_ledger, book_title
 from generator.check.bank_marks.lines import CHARGES, BankError, MoneyLine, Statement, size_of
-from generator.check.books.officers import officers_named
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.officers import officers_named
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _, join_list, ngettext, with_period
 from generator.core.values.flag import Flag, FlaggedRow, NotCompared, short_digest

@@ -9,10 +9,10 @@ from generator.audit.flags.accounted import accounted
 from generator.audit.flags.evidence.attached_invoices import has_bill, invoiced
 from generator.audit.flags.evidence.invoice_cover import lowest_readings
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.links import links_of
-from generator.check.books.named_party import is_another, is_firm
-from generator.check.books.parties import is_ours, may_be_ours, parties_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import links_of
+from generator.check.cross_checks.named_party import is_another, is_firm
+from generator.check.cross_checks.parties import is_ours, may_be_ours, parties_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _, ngettext
 from generator.core.values.flag import Flag, NotCompared

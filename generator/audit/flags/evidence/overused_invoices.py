@@ -13,7 +13,7 @@ from generator.audit.flags.evidence.invoices import GENUINE
 from generator.audit.flags.evidence.packed_rows import PackedRows, SharedUse, packed, shared_uses
 from generator.audit.flags.likeness import total_of
 from generator.audit.flags.red_flag import CountyRedFlag
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import N_, ngettext

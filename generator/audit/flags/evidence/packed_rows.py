@@ -12,7 +12,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from generator.audit.flags.flagged_rows import digest_with_parties, payment_cells
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.core.values.flag import FlaggedRow
 from generator.core.values.spoken_references import row_keys
 from generator.subjects.finance.rows import LedgerEntry, Row

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from generator.audit.bank.reconcile import reconciliations
 from generator.audit.flags.evidence.attached_invoices import invoiced
 from generator.check.bank_marks.lines import BankError, LineKind, MoneyLine
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.subjects.finance.rows import LedgerEntry, Row
 
 

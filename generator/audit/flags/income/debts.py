@@ -14,16 +14,16 @@ from decimal import Decimal
 from generator.audit.flags.income.other_payees import paid_to_others
 from generator.audit.flags.income.sum_flag import SumFlag, subject_of_sum
 from generator.audit.flags.red_flag import LARGE_EXPENSE
-from generator.check.books.booked_sums import BookedSum, booked_sums
-from generator.check.books.links import links_of
-from generator.check.books.newest_rows import current_rows
-from generator.check.books.table_sums import (
+from generator.check.cross_checks.booked_sums import BookedSum, booked_sums
+from generator.check.cross_checks.links import links_of
+from generator.check.cross_checks.newest_rows import current_rows
+from generator.check.cross_checks.table_sums import (
     BORROWED,
     COLLECTED,
     OWED_TO_US,
     REPAID,
 )
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _, translate_term
 from generator.core.values.flag import Flag, NotCompared

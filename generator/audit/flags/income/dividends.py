@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from decimal import Decimal
 
 from generator.audit.flags.income.sum_flag import SumFlag, is_listed_as_owed
-from generator.check.books.booked_sums import BookedSum, booked_sums
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.booked_sums import BookedSum, booked_sums
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.core.language import N_
 from generator.core.values.flag import Flag, NotCompared
 from generator.core.values.table import ZERO

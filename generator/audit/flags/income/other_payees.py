@@ -6,12 +6,12 @@ from collections.abc import Iterator
 
 from generator.audit.flags.income.sum_flag import subject_of_sum
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.booked_sums import BookedSum, booked_sums, total
-from generator.check.books.named_party import is_another, is_go_between, payees_named
-from generator.check.books.newest_rows import NO_PARTY
-from generator.check.books.parties import is_ours, parties_of
-from generator.check.books.sameness import Sameness, sameness
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.booked_sums import BookedSum, booked_sums, total
+from generator.check.cross_checks.named_party import is_another, is_go_between, payees_named
+from generator.check.cross_checks.newest_rows import NO_PARTY
+from generator.check.cross_checks.parties import is_ours, parties_of
+from generator.check.cross_checks.sameness import Sameness, sameness
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.check.phrases.wording import is_description, party_of
 from generator.core.language import N_, ngettext

@@ -9,12 +9,12 @@ from collections.abc import Iterator
 from decimal import Decimal
 
 from generator.audit.flags.income.sum_flag import SumFlag
-from generator.check.books.booked_sums import BookedSum, booked_sums
-from generator.check.books.meetings import Result, meetings_of
-from generator.check.books.table_sums import (
+from generator.check.cross_checks.booked_sums import BookedSum, booked_sums
+from generator.check.cross_checks.meetings import Result, meetings_of
+from generator.check.cross_checks.table_sums import (
     drawn_up,
 )
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.core.language import N_
 from generator.core.values.flag import Flag, NotCompared
 from generator.core.values.table import ZERO

@@ -9,8 +9,8 @@ from decimal import Decimal
 
 from generator.audit.flags.likeness import PAY, total_of
 from generator.audit.flags.red_flag import RedFlag, title_of_rows
-from generator.check.books.links import links_of, says
-from generator.check.books.village_books import LEDGER, Books, months_between
+from generator.check.cross_checks.links import links_of, says
+from generator.check.cross_checks.village_books import LEDGER, Books, months_between
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared

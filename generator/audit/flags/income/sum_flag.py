@@ -15,17 +15,17 @@ from typing import ClassVar
 from generator.audit.flags.flagged_rows import lasting_name
 from generator.audit.flags.likeness import total_of
 from generator.audit.flags.red_flag import RedFlag, title_of_rows
-from generator.check.books.booked_sums import BookedSum, booked_sums, total
-from generator.check.books.links import links_of
-from generator.check.books.meetings import meetings_of
-from generator.check.books.newest_rows import current_rows
-from generator.check.books.table_sums import (
+from generator.check.calendar.dates import reporting_day
+from generator.check.cross_checks.booked_sums import BookedSum, booked_sums, total
+from generator.check.cross_checks.links import links_of
+from generator.check.cross_checks.meetings import meetings_of
+from generator.check.cross_checks.newest_rows import current_rows
+from generator.check.cross_checks.table_sums import (
     TO_HOUSEHOLDS,
     TableSum,
     off_books,
 )
-from generator.check.books.village_books import Books
-from generator.check.calendar.dates import reporting_day
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.language import _, translate_term
 from generator.core.values.flag import Flag, NotCompared

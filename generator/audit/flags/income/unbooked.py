@@ -9,13 +9,13 @@ from decimal import Decimal
 from generator.audit.flags.income.sum_flag import SumFlag, is_listed_as_owed, subject_of_sum
 from generator.audit.flags.likeness import total_of
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.booked_sums import BookedSum, booked_sums, total
-from generator.check.books.links import links_of
-from generator.check.books.table_sums import (
+from generator.check.cross_checks.booked_sums import BookedSum, booked_sums, total
+from generator.check.cross_checks.links import links_of
+from generator.check.cross_checks.table_sums import (
     COLLECTED,
     TO_HOUSEHOLDS,
 )
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared

@@ -17,7 +17,7 @@ from generator.audit.flags.land.leases import (
     running_leases,
 )
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared

@@ -13,10 +13,10 @@ from datetime import date
 from decimal import Decimal
 from itertools import groupby
 
-from generator.check.books.meetings import meetings_of
-from generator.check.books.newest_rows import newest_rows
-from generator.check.books.things import things_of
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.meetings import meetings_of
+from generator.check.cross_checks.newest_rows import newest_rows
+from generator.check.cross_checks.things import things_of
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.flag import Flag
 from generator.read.formats.cells.numerals import read_sum
 from generator.read.formats.cells.plain_text import plain

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 
 from generator.audit.flags.land.leases import BUILDINGS, Lease, kind_of
-from generator.check.books.newest_rows import current_rows
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.newest_rows import current_rows
+from generator.check.cross_checks.village_books import Books
 from generator.check.phrases.wording import are_alike
 from generator.core.values.table import ZERO
 from generator.read.formats.cells.plain_text import plain

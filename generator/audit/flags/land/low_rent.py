@@ -19,7 +19,7 @@ from generator.audit.flags.land.leases import (
     running_leases,
 )
 from generator.audit.flags.red_flag import CountyRedFlag
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.check.phrases.wording import subject_of
 from generator.core.config.county_config import CountyConfig

@@ -9,8 +9,8 @@ from decimal import Decimal
 from generator.audit.flags.land.leases import leases_of, ranked_by_area
 from generator.audit.flags.land.let_things import LetThing, cover, let_things
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.village_books import Books
 from generator.check.calendar.obligations import nil_lines
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared

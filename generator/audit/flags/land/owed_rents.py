@@ -13,15 +13,15 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator.audit.flags.flagged_rows import lasting_name
-from generator.check.books.booked_sums import booked_sums
-from generator.check.books.links import links_of
-from generator.check.books.meetings import meetings_of
-from generator.check.books.newest_rows import current_rows
-from generator.check.books.table_sums import (
+from generator.check.cross_checks.booked_sums import booked_sums
+from generator.check.cross_checks.links import links_of
+from generator.check.cross_checks.meetings import meetings_of
+from generator.check.cross_checks.newest_rows import current_rows
+from generator.check.cross_checks.table_sums import (
     drawn_up,
 )
-from generator.check.books.things import CitedThing, things_of
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.things import CitedThing, things_of
+from generator.check.cross_checks.village_books import Books
 from generator.check.phrases.wording import party_of
 from generator.core.values.nature import Nature
 from generator.core.values.table import ZERO

@@ -10,9 +10,9 @@ from decimal import Decimal
 from generator.audit.flags.flagged_rows import lasting_name
 from generator.audit.flags.land.owed_rents import OwedRent, owed_rents, paid_since, unasked_rents
 from generator.audit.flags.red_flag import RedFlag, title_of_rows
-from generator.check.books.meetings import Result, meetings_of
-from generator.check.books.village_books import Books
 from generator.check.calendar.dates import reporting_day
+from generator.check.cross_checks.meetings import Result, meetings_of
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared

@@ -9,8 +9,8 @@ from operator import attrgetter
 from statistics import median
 
 from generator.audit.flags.lists.list_entries import Household, ListEntry, scheme_of, subsidy_lists
-from generator.check.books.newest_rows import newest_rows
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.newest_rows import newest_rows
+from generator.check.cross_checks.village_books import Books
 from generator.check.phrases.household_names import head_of
 from generator.core.values.table import ZERO
 from generator.subjects.finance.rows import Row

@@ -9,8 +9,8 @@ from itertools import pairwise
 
 from generator.audit.flags.lists.area_years import FEWEST, newest_years, rents
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.newest_rows import current_rows
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.newest_rows import current_rows
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.check.phrases.household_names import group_of, head_of
 from generator.core.values.batch_name import BatchKind
 from generator.core.values.erased_marks import ENGLISH_ERASED, ERASED

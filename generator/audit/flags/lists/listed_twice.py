@@ -15,7 +15,7 @@ from generator.audit.flags.lists.list_entries import (
     welfare_lists,
 )
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.language import N_, _, ngettext
 from generator.core.values.flag import Flag, NotCompared

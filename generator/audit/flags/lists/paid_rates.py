@@ -18,7 +18,7 @@ from generator.audit.flags.lists.list_entries import (
     subsidy_lists,
     welfare_lists,
 )
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.resource import Resource
 
 # These pay each household according to its needs, which may be less than the standard.

@@ -16,7 +16,7 @@ from typing import NamedTuple
 from generator.audit.flags.lists.list_entries import ListEntry
 from generator.audit.flags.lists.paid_rates import Rate
 from generator.audit.flags.red_flag import CountyRedFlag
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.core.config.county_config import CountyConfig
 from generator.core.values.flag import Flag, NotCompared, short_digest
 from generator.core.values.table import ZERO

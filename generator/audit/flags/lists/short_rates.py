@@ -8,7 +8,7 @@ from decimal import Decimal
 from generator.audit.flags.lists.list_entries import ListEntry
 from generator.audit.flags.lists.paid_rates import Rate, paid_rates
 from generator.audit.flags.lists.rate_flag import Paid, RateFlag, Standard, standards_for
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import N_, _, ngettext, translate_term

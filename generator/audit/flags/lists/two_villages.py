@@ -20,7 +20,7 @@ from typing import NamedTuple
 from generator.audit.flags.flagged_rows import flagged_row
 from generator.audit.flags.lists.list_entries import ListEntry, subsidy_lists
 from generator.audit.flags.red_flag import CountyRedFlag
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import N_, _

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from itertools import groupby
 
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag
 from generator.core.values.table import ZERO

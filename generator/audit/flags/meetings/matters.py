@@ -8,10 +8,10 @@ from decimal import Decimal
 
 from generator.audit.flags.accounted import accounted
 from generator.audit.flags.likeness import total_of
-from generator.check.books.links import is_about, links_of
-from generator.check.books.meetings import Meeting, MeetingDecision, Result
-from generator.check.books.things import CitedThing
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.links import is_about, links_of
+from generator.check.cross_checks.meetings import Meeting, MeetingDecision, Result
+from generator.check.cross_checks.things import CitedThing
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.table import ZERO
 from generator.subjects.finance.rows import LedgerEntry, Row
 

@@ -20,9 +20,9 @@ from generator.audit.flags.meetings.matters import (
     paid_under,
 )
 from generator.audit.flags.red_flag import LARGE_EXPENSE, RedFlag
-from generator.check.books.links import is_about, links_of
-from generator.check.books.meetings import RATIFIED_WITHIN, meetings_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import is_about, links_of
+from generator.check.cross_checks.meetings import RATIFIED_WITHIN, meetings_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.check.phrases.named_times import days_named
 from generator.core.language import N_, _, ngettext

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 
 from generator.audit.flags.payments.perks import is_caterer, is_hospitality
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.officers import OFFICER_ITEMS, officers_named, persons_in
-from generator.check.books.parties import parties_of, party_files
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.officers import OFFICER_ITEMS, officers_named, persons_in
+from generator.check.cross_checks.parties import parties_of, party_files
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared
 from generator.read.registers.party_file import Parties

@@ -12,7 +12,7 @@ from datetime import timedelta
 from decimal import Decimal
 
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.village_books import Books, months_between
+from generator.check.cross_checks.village_books import Books, months_between
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag
 from generator.core.values.period import Period

@@ -15,8 +15,15 @@ from operator import attrgetter
 
 from generator.audit.flags.officers.extra_months import months_in
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.officers import ELECTION, ROSTER, SUPERVISION, SUPERVISORS, Officer, officers_of
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.officers import (
+    ELECTION,
+    ROSTER,
+    SUPERVISION,
+    SUPERVISORS,
+    Officer,
+    officers_of,
+)
+from generator.check.cross_checks.village_books import Books
 from generator.core.language import N_, ngettext
 from generator.core.values.flag import Flag
 from generator.core.values.period import Period

@@ -13,12 +13,12 @@ from generator.audit.flags.lists.list_entries import is_recovery
 from generator.audit.flags.officers.officer_sums import largest_total
 from generator.audit.flags.red_flag import RedFlag
 from generator.audit.flags.works.projects import is_letting
-from generator.check.books.links import links_of
-from generator.check.books.named_party import is_office
-from generator.check.books.newest_rows import newest_rows
-from generator.check.books.officers import OFFICER_ITEMS, Officer, officer_in, officers_of
-from generator.check.books.parties import officer_behind, parties_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import links_of
+from generator.check.cross_checks.named_party import is_office
+from generator.check.cross_checks.newest_rows import newest_rows
+from generator.check.cross_checks.officers import OFFICER_ITEMS, Officer, officer_in, officers_of
+from generator.check.cross_checks.parties import officer_behind, parties_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.check.phrases.household_names import head_of, kin_of
 from generator.check.phrases.wording import are_apart, party_of

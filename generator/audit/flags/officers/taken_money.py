@@ -12,10 +12,10 @@ from generator.audit.flags.likeness import total_of
 from generator.audit.flags.officers.officer_sums import largest_total
 from generator.audit.flags.payments.advances import OWED_TO_US, advances_of
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.newest_rows import current_rows
-from generator.check.books.officers import OFFICER_ITEMS, Officer, officer_in, persons_in
-from generator.check.books.parties import officer_behind, parties_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.newest_rows import current_rows
+from generator.check.cross_checks.officers import OFFICER_ITEMS, Officer, officer_in, persons_in
+from generator.check.cross_checks.parties import officer_behind, parties_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _, ngettext
 from generator.core.values.flag import Flag

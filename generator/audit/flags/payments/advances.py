@@ -7,9 +7,9 @@ from dataclasses import dataclass, field
 from decimal import Decimal
 
 from generator.audit.flags.likeness import NEIGHBOURS, same_payee
-from generator.check.books.links import links_of, same_matter, says
-from generator.check.books.things import UNSPECIFIED
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.links import links_of, same_matter, says
+from generator.check.cross_checks.things import UNSPECIFIED
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.nature import Nature
 from generator.subjects.finance.net_entries import Vouchers
 from generator.subjects.finance.rows import LedgerEntry, Row

@@ -9,7 +9,7 @@ from itertools import groupby, pairwise
 from operator import itemgetter
 
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.book_kinds import AccountKind, account_kind

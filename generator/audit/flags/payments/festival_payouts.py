@@ -9,10 +9,10 @@ from datetime import date
 from generator.audit.flags.accounted import regular
 from generator.audit.flags.likeness import equal_amounts, total_of
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.links import links_of, says, words_said
-from generator.check.books.officers import may_be_in_office
-from generator.check.books.parties import parties_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import links_of, says, words_said
+from generator.check.cross_checks.officers import may_be_in_office
+from generator.check.cross_checks.parties import parties_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _, ngettext
 from generator.core.values.flag import Flag

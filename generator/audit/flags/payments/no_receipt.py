@@ -12,10 +12,10 @@ from generator.audit.flags.evidence.attached_invoices import with_receipts
 from generator.audit.flags.likeness import total_of
 from generator.audit.flags.payments.advances import is_lent
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.links import links_of
-from generator.check.books.named_party import is_business
-from generator.check.books.parties import parties_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import links_of
+from generator.check.cross_checks.named_party import is_business
+from generator.check.cross_checks.parties import parties_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, ngettext
 from generator.core.values.flag import Flag, NotCompared

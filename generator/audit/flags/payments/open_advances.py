@@ -7,10 +7,10 @@ from datetime import timedelta
 
 from generator.audit.flags.payments.advances import OWED_TO_US, Advance, advances_of
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.links import words_in
-from generator.check.books.meetings import meetings_of
-from generator.check.books.things import things_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import words_in
+from generator.check.cross_checks.meetings import meetings_of
+from generator.check.cross_checks.things import things_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared

@@ -10,9 +10,9 @@ from decimal import Decimal
 
 from generator.audit.flags.evidence.shown_payees import shown_payees
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.links import says, words_in, words_said
-from generator.check.books.parties import parties_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import says, words_in, words_said
+from generator.check.cross_checks.parties import parties_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared

@@ -24,9 +24,9 @@ from generator.audit.flags.evidence.packed_rows import (
 )
 from generator.audit.flags.likeness import NEIGHBOURS, same_payee
 from generator.audit.flags.red_flag import CountyRedFlag
-from generator.check.books.links import links_of, same_matter, words_in, words_said
-from generator.check.books.things import things_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import links_of, same_matter, words_in, words_said
+from generator.check.cross_checks.things import things_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared, without_covered

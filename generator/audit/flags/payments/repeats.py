@@ -17,8 +17,8 @@ from generator.audit.flags.likeness import (
     total_of,
 )
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.links import links_of, matter_of, same_matter, words_said
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import links_of, matter_of, same_matter, words_said
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared

@@ -8,10 +8,10 @@ from decimal import Decimal
 
 from generator.audit.flags.evidence.shown_payees import bank_lines
 from generator.audit.flags.red_flag import LARGE_EXPENSE, RedFlag
-from generator.check.books.links import links_of, words_in
-from generator.check.books.officers import OFFICER_ITEMS, officers_named
-from generator.check.books.parties import parties_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import links_of, words_in
+from generator.check.cross_checks.officers import OFFICER_ITEMS, officers_named
+from generator.check.cross_checks.parties import parties_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared

@@ -16,9 +16,9 @@ from generator.audit.flags.flagged_rows import flagged_row, row_without_officers
 from generator.audit.flags.likeness import NEIGHBOURS
 from generator.audit.flags.red_flag import CountyRedFlag
 from generator.audit.flags.works.projects import firm_name, firms_of, projects_of
-from generator.check.books.links import words_in
-from generator.check.books.sameness import Sameness, sameness
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.links import words_in
+from generator.check.cross_checks.sameness import Sameness, sameness
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import N_, _

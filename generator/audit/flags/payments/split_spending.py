@@ -12,9 +12,9 @@ from decimal import Decimal
 from generator.audit.flags.accounted import accounted, is_decided
 from generator.audit.flags.likeness import NEIGHBOURS, are_distinct, same_payee, total_of
 from generator.audit.flags.red_flag import LARGE_EXPENSE, RedFlag
-from generator.check.books.links import is_about, matter_of, same_matter
-from generator.check.books.meetings import meetings_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import is_about, matter_of, same_matter
+from generator.check.cross_checks.meetings import meetings_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared

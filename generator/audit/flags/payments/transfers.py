@@ -10,10 +10,10 @@ from datetime import timedelta
 from decimal import Decimal
 
 from generator.audit.flags.red_flag import RedFlag
-from generator.check.books.links import says
-from generator.check.books.named_party import is_go_between
-from generator.check.books.parties import is_ours, parties_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import says
+from generator.check.cross_checks.named_party import is_go_between
+from generator.check.cross_checks.parties import is_ours, parties_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared

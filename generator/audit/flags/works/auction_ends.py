@@ -10,9 +10,9 @@ from datetime import date, timedelta
 
 from generator.audit.flags.red_flag import RedFlag
 from generator.audit.flags.works.auctions import auctions_of, yearly_rent
-from generator.check.books.newest_rows import newest_rows
-from generator.check.books.table_sums import posting_days
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.newest_rows import newest_rows
+from generator.check.cross_checks.table_sums import posting_days
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import N_, _
 from generator.core.values.flag import Flag, NotCompared

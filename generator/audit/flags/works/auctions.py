@@ -11,9 +11,9 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from generator.audit.flags.works.projects import is_letting
-from generator.check.books.newest_rows import newest_rows
-from generator.check.books.sameness import same_party
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.newest_rows import newest_rows
+from generator.check.cross_checks.sameness import same_party
+from generator.check.cross_checks.village_books import Books
 from generator.check.phrases.wording import names_matter
 from generator.core.values.table import ZERO
 from generator.subjects.finance.rows import Row

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from generator.audit.flags.red_flag import RedFlag
 from generator.audit.flags.works.auctions import auctions_of, whole_rent, yearly_rent
 from generator.audit.flags.works.projects import is_letting, offers_of
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.check.phrases.tender_sides import said_to_let
 from generator.check.phrases.wording import party_of

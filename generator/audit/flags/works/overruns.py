@@ -11,9 +11,9 @@ from decimal import Decimal
 
 from generator.audit.flags.red_flag import RedFlag
 from generator.audit.flags.works.projects import Project, is_letting, projects_of
-from generator.check.books.meetings import MeetingDecision, Result, meetings_of
-from generator.check.books.things import things_of
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.meetings import MeetingDecision, Result, meetings_of
+from generator.check.cross_checks.things import things_of
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.check.phrases.wording import names_matter
 from generator.core.language import N_, _

@@ -12,9 +12,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 
-from generator.check.books.newest_rows import NO_PARTY, newest_rows
-from generator.check.books.sameness import party_groups, same_party
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.newest_rows import NO_PARTY, newest_rows
+from generator.check.cross_checks.sameness import party_groups, same_party
+from generator.check.cross_checks.village_books import Books
 from generator.check.phrases.household_names import head_of
 from generator.check.phrases.tender_sides import hints_at_letting, said_to_let
 from generator.check.phrases.wording import (

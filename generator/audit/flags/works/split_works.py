@@ -15,7 +15,7 @@ from math import ceil
 # How many earlier jobs and projects a project is compared with, so that the time stays linear.
 from generator.audit.flags.red_flag import RedFlag
 from generator.audit.flags.works.projects import Project, firms_of, projects_of
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.check.phrases.wording import names_matter, places_of
 from generator.core.language import N_, _

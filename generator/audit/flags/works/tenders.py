@@ -17,11 +17,11 @@ from generator.audit.flags.works.projects import (
     offers_of,
     projects_of,
 )
-from generator.check.books.links import links_of, matter_of
-from generator.check.books.parties import parties_of
-from generator.check.books.sameness import own_trades, same_party
-from generator.check.books.things import things_of
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.links import links_of, matter_of
+from generator.check.cross_checks.parties import parties_of
+from generator.check.cross_checks.sameness import own_trades, same_party
+from generator.check.cross_checks.things import things_of
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.phrases.wording import names_matter
 from generator.core.language import N_, _, ngettext
 from generator.core.values.flag import Flag, NotCompared

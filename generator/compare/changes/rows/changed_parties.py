@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from generator.check.books.newest_rows import NO_PARTY
-from generator.check.books.sameness import Sameness, sameness
+from generator.check.cross_checks.newest_rows import NO_PARTY
+from generator.check.cross_checks.sameness import Sameness, sameness
 from generator.check.phrases.wording import party_of
 from generator.compare.changes.rows.masked_words import MASK
 from generator.compare.changes.rows.table_diff import CellChange

@@ -419,7 +419,7 @@ def _in_full_form(document: YamlText, content: bytes, subject: RecordPath, item:
     """Return a document with what its page shows, so that no correction quotes a key that was never shown."""
     # Imported late, because the commit of a ledger compares no documents.
     from generator.read.documents.full_form import full_form
-    from generator.read.stored.exact_keys import hides_unknown_keys
+    from generator.read.legacy.exact_keys import hides_unknown_keys
 
     full = full_form(document, item.schema, item.parts, subject.path)
     if (

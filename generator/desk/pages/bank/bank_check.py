@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from generator.audit.bank.reconcile import missing_months, reconciliations
 from generator.check.bank_marks.bank_ledger import undivided_months
 from generator.check.bank_marks.lines import BankError
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.village_books import Books
 from generator.core.values.period import Period
 from generator.core.values.table import ZERO
 from generator.desk.pages.bank.waiting_statements import plan_filing

@@ -27,8 +27,8 @@ from generator.audit.bank.sheets import ReconciliationSheet, sheets_html, sheets
 from generator.check.bank_marks.bank_ledger import bank_ledger, book_title
 from generator.check.bank_marks.lines import BankError, ColumnsError, Override
 from generator.check.bank_marks.standing_marks import standing_marks
-from generator.check.books.village_books import Books
 from generator.check.check_village import check_village
+from generator.check.cross_checks.village_books import Books
 from generator.core.language import N_, _, for_user, in_user_language, translate_message
 from generator.core.language.translate import user_language
 from generator.core.values.names import names_in

@@ -18,7 +18,7 @@ from generator.check.bank_marks.lines import (
     UndividedError,
     WhichBookError,
 )
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.core.values.finding import SetupError
 from generator.core.values.village import Village
 from generator.desk.accounts.account import AccountRole

@@ -46,7 +46,7 @@ from generator.desk.stores.uploads import TableHints, Upload
 from generator.desk.web.app_context import AppContext, current_context
 from generator.desk.web.form_input import BadFormError, text_field, uploads_of
 from generator.desk.web.reader_language import flash
-from generator.importer.account.source_lines import OPEN
+from generator.importer.dispositions.source_lines import OPEN
 from generator.importer.documents.check_document import masked_draft
 from generator.importer.documents.document_fields import tidy_fields, with_fields
 from generator.importer.documents.fields.document_account import with_lines

@@ -13,8 +13,8 @@ from pathlib import Path
 from flask import Blueprint, abort, redirect, render_template, request
 from werkzeug.wrappers import Response
 
-from generator.check.books.links import later_links, linked_entry, links_of
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.links import later_links, linked_entry, links_of
+from generator.check.cross_checks.village_books import Books
 from generator.check.figures import money
 from generator.core.language import _
 from generator.core.values.village import distinct_names

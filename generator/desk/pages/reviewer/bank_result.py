@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from generator.check.books.village_books import LEDGER, months_between
+from generator.check.cross_checks.village_books import LEDGER, months_between
 from generator.check.figures import money
 from generator.core.language import _
 from generator.core.values.book_kinds import AccountKind

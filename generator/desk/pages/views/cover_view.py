@@ -25,9 +25,9 @@ from generator.importer.receipts.attach_receipts import FILE_LIMIT, AttachResult
 from generator.importer.receipts.clean_receipt import cleaned
 from generator.importer.receipts.cover_numbers import proposed_bars
 from generator.importer.receipts.propose_rows import ReceiptProposal, described
+from generator.ocr.reader import ocr_problem
 from generator.privacy.redact.receipt_format import Bar, ReceiptRejectedError
 from generator.read.formats.invoices.invoice import Invoice
-from generator.read.formats.ocr.reader import ocr_problem
 
 # Four corners in thousandths of the picture, such as "100,200 400,200 400,250 100,250".
 _POINTS = re.compile(r"[0-9]{1,4},[0-9]{1,4}(?: [0-9]{1,4},[0-9]{1,4}){3}")

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from generator.core.language import join_list, translate_message
 from generator.desk.pages.views.sheet_view import SheetView
 from generator.desk.pages.views.upload_view import OPEN_CATEGORIES, Tab
-from generator.importer.account.cell_dispositions import DISPOSITION_WORDS, CellSpan, Disposition
+from generator.importer.dispositions.cell_dispositions import DISPOSITION_WORDS, CellSpan, Disposition
 from generator.importer.import_results import ImportedTable, ImportReport
 from generator.read.formats.cells.grid import Grid, cell_name, column_name
 

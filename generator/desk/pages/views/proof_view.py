@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from generator.check.books.stated_balances import DISAGREEMENTS
+from generator.check.cross_checks.stated_balances import DISAGREEMENTS
 from generator.check.figures import money
 from generator.core.language import N_, _, join_texts, translate_term
 from generator.core.language.translate import ngettext

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from generator.core.language import _
 from generator.core.values.item import DisclosureItem
-from generator.importer.account.source_lines import LEFT_OUT, OPEN, TAKEN, SourceLine
+from generator.importer.dispositions.source_lines import LEFT_OUT, OPEN, TAKEN, SourceLine
 from generator.importer.documents.document_fields import is_long, tidy_cell
 from generator.privacy.detectors.masking import masked_text
 from generator.read.formats.cells.normalise_label import normalise_label

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from generator.core.language import N_, _, translate_message
-from generator.importer.account.source_lines import UNDERSTOOD
+from generator.importer.dispositions.source_lines import UNDERSTOOD
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.read.documents.document_yaml import field_name
 from generator.read.documents.prose.articles import RulesBody, WrittenArticle, article_rows, find_articles

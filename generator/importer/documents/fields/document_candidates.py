@@ -11,7 +11,7 @@ from generator.core.config.strict_yaml.yaml_result import YamlProblem
 from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field, TableSchema
-from generator.importer.account.source_lines import OPEN
+from generator.importer.dispositions.source_lines import OPEN
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.importer.documents.fields.other_events import words_before
 from generator.read.documents.document_file import problem_finding

@@ -9,7 +9,7 @@ from __future__ import annotations
 from datetime import date
 
 from generator.core.language import _
-from generator.importer.account.source_lines import LEFT_OUT, UNDERSTOOD
+from generator.importer.dispositions.source_lines import LEFT_OUT, UNDERSTOOD
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.read.documents.prose.days import ISSUED
 from generator.read.documents.prose.frame import ISSUER, organisations, read_masthead, read_sign_off

@@ -14,7 +14,7 @@ from generator.core.language.shipped_catalogue import LOCALE
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem, Field
 from generator.core.values.names import names_in
-from generator.importer.account.source_lines import UNDERSTOOD
+from generator.importer.dispositions.source_lines import UNDERSTOOD
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.read.documents.prose.days import (
     DAY,

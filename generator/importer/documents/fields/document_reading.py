@@ -13,7 +13,7 @@ from generator.core.config.strict_yaml.yaml_result import Lines
 from generator.core.language import _, join_list
 from generator.core.values.item import DisclosureItem
 from generator.core.values.village import Village
-from generator.importer.account.source_lines import OPEN, UNDERSTOOD
+from generator.importer.dispositions.source_lines import OPEN, UNDERSTOOD
 from generator.read.documents.document_yaml import field_name
 from generator.read.formats.office.text_blocks import Block, Paragraph
 

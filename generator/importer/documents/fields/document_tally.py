@@ -12,7 +12,7 @@ from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem, TableSchema
-from generator.importer.account.source_lines import LEFT_OUT, OPEN, UNDERSTOOD
+from generator.importer.dispositions.source_lines import LEFT_OUT, OPEN, UNDERSTOOD
 from generator.importer.documents.fields.document_candidates import post_above, question_text, round_at
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.read.documents.document_keys import KeyedRow, main_list

@@ -11,7 +11,7 @@ from generator.core.language.languages import ENGLISH
 from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.core.values.names import names_in
-from generator.importer.account.source_lines import LEFT_OUT, OPEN, UNDERSTOOD
+from generator.importer.dispositions.source_lines import LEFT_OUT, OPEN, UNDERSTOOD
 from generator.importer.documents.fields.article_table import take_article_table
 from generator.importer.documents.fields.document_candidates import post_above, round_at
 from generator.importer.documents.fields.document_reading import DocumentReading

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from decimal import Decimal
 
 from generator.core.language import _
-from generator.importer.account.source_lines import LEFT_OUT
+from generator.importer.dispositions.source_lines import LEFT_OUT
 from generator.importer.documents.fields.document_account import text_field_of
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.importer.documents.statements.statement_rows import (

@@ -14,7 +14,7 @@ from decimal import Decimal
 from generator.core.language import _, join_list
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.period import Period
-from generator.importer.account.source_lines import LEFT_OUT
+from generator.importer.dispositions.source_lines import LEFT_OUT
 from generator.importer.documents.fields.document_account import text_field_of
 from generator.importer.documents.fields.document_frame import take_sign_off
 from generator.importer.documents.fields.document_labels import take_labels

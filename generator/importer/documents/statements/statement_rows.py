@@ -13,7 +13,7 @@ from decimal import ROUND_HALF_UP, Decimal
 
 from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
-from generator.importer.account.source_lines import OPEN, UNDERSTOOD
+from generator.importer.dispositions.source_lines import OPEN, UNDERSTOOD
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.read.documents.prose.days import is_signers
 from generator.read.formats.cells.amounts import is_nothing, read_amount

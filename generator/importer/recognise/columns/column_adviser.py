@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from generator.check.contradictions import NOTE
 from generator.core.language import _
-from generator.importer.account.hidden_columns import ask_about_hidden_columns
+from generator.importer.dispositions.hidden_columns import ask_about_hidden_columns
 from generator.importer.recognise.columns.area_units import read_areas
 from generator.importer.recognise.columns.dropped_columns import check_dropped_columns
 from generator.importer.recognise.columns.guessed_columns import (

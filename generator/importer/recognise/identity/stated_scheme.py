@@ -20,7 +20,7 @@ from generator.core.values.listed_names import mentions_any
 from generator.core.values.period import is_slug
 from generator.core.values.resource import Resource
 from generator.core.values.schemes import slug_of, spelt_name
-from generator.importer.account.cell_dispositions import CellSpan, Disposition
+from generator.importer.dispositions.cell_dispositions import CellSpan, Disposition
 from generator.importer.recognise.batch_words import batch_words
 from generator.importer.recognise.identity.english_titles import (
     english_scheme,

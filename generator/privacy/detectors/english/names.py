@@ -10,10 +10,10 @@ from collections.abc import Iterator, Sequence
 from functools import cache
 from typing import NamedTuple
 
+from generator.core.names.english_dictionary import Usage, usage_of
 from generator.core.system.lazy_regex import lazy_regex
 from generator.privacy.detectors.english.keywords import Keyword
 from generator.privacy.detectors.english.words import Word, is_listed, listed
-from generator.read.formats.cells.english_dictionary import Usage, usage_of
 
 # One or two syllables of pinyin, each an optional initial and a final.
 _PINYIN = lazy_regex(

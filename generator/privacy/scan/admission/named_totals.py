@@ -7,12 +7,12 @@ from __future__ import annotations
 
 import re
 
+from generator.core.names.find_names import find_names
 from generator.core.values.item import TableSchema
 from generator.privacy.detectors.fact_words import may_state_facts
 from generator.privacy.detectors.person_names import is_person
 from generator.privacy.extractors.yaml_comments import comment_start
 from generator.read.folders.totals_table import is_count, totals_rows
-from generator.read.formats.cells.find_names import find_names
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.row_words import names_a_scheme, proposed_role
 from generator.read.formats.decode_text import decode_or_none

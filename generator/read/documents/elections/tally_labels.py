@@ -7,9 +7,9 @@ from enum import Enum, auto
 from functools import lru_cache
 from itertools import pairwise
 
+from generator.core.names.english_dictionary import Usage, is_inflected, usage_of
+from generator.core.names.find_names import find_names, is_common_word, may_be_name
 from generator.core.values.surnames import SURNAMES
-from generator.read.formats.cells.english_dictionary import Usage, is_inflected, usage_of
-from generator.read.formats.cells.find_names import find_names, is_common_word, may_be_name
 from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import readable_label
 from generator.read.formats.cells.simplified import simplified

@@ -25,6 +25,7 @@ from generator.read.documents.prose.labelled_values import (
     vote_counts,
     written_dates,
 )
+from generator.read.documents.prose.legacy_anchors import released_positions, with_markup_as_text
 from generator.read.documents.prose.markdown_lines import markdown_lines, without_comments
 from generator.read.documents.prose.pasted_tables import with_piped_tables
 from generator.read.documents.prose.rules_dates import (
@@ -34,7 +35,6 @@ from generator.read.documents.prose.rules_dates import (
     stated_dates,
     take_dates_before,
 )
-from generator.read.documents.prose.stored.released_anchors import released_positions, with_markup_as_text
 from generator.read.documents.prose.wrapped_lines import join_wrapped
 from generator.read.formats.cells.article_numbers import BARE, CHAPTER, UNNUMBERED, style_of
 from generator.read.formats.cells.damaged_text import without_unseen

@@ -83,7 +83,7 @@ def _may_name_person(words: str) -> bool:
         # 张三组 is a person's name followed by "group".
         return bool(words) and words in SURNAMES
     # Imported late, because few titles have any words before a group's number.
-    from generator.read.formats.cells.find_names import find_names, has_clear_surname
+    from generator.core.names.find_names import find_names, has_clear_surname
 
     if _LANDSCAPE.fullmatch(words) and not has_clear_surname(words):
         return False  # 向阳 and 金山 are far more often places than people

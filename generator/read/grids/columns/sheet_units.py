@@ -16,8 +16,8 @@ from generator.read.formats.money.stated_money import StatedMoney, has_scale_wor
 from generator.read.grids.cell_findings import CellFinding, FindingFactory
 from generator.read.grids.columns.column_contents import figure_in
 from generator.read.grids.columns.column_plan import ColumnPlan
+from generator.read.grids.columns.legacy_units import as_understood_earlier
 from generator.read.grids.columns.money_texts import MoneyText, money_texts
-from generator.read.grids.columns.stored.earlier_units import as_understood_earlier
 from generator.read.grids.heading.header_rows import MappedColumn
 from generator.read.grids.heading.split_tables import SheetTable
 

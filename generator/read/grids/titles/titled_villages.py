@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator, Sequence
 from itertools import groupby
 
+from generator.core.names.pinyin import is_pinyin, is_spelt_in
 from generator.core.values.record_text import RecordText, TextRole
 from generator.core.values.village import Village
 from generator.read.formats.cells.date_parser import MONTH_NAME
 from generator.read.formats.cells.meanings.matcher import MeaningWords
 from generator.read.formats.cells.normalise_label import normalise_label
-from generator.read.formats.pinyin import is_pinyin, is_spelt_in
 from generator.read.grids.titles.text_clauses import is_named_in, note_clauses, title_clauses
 from generator.read.grids.titles.title_meaning import TitleObjection
 from generator.read.grids.village_names import names_a_place, names_other_village, names_village

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from generator.check.books.own_bodies import is_own_body
+from generator.check.cross_checks.own_bodies import is_own_body
 from generator.core.language import _, as_sentence, join_list, pgettext, translate_message, translate_term
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.answer_rule import (

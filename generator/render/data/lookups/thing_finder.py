@@ -15,7 +15,7 @@ from itertools import pairwise
 from typing import Any, NamedTuple, TypeAlias
 
 from generator.check.arithmetic.cross_table import CrossTotal, Reference
-from generator.check.books.newest_rows import is_same_thing
+from generator.check.cross_checks.newest_rows import is_same_thing
 from generator.check.phrases.wording import are_apart
 from generator.core.values.item import DisclosureItem, ThingRule
 from generator.core.values.period import Period

@@ -23,13 +23,13 @@ from generator.core.config.catalogue.chart import (
     read_title,
 )
 from generator.core.language import _, translate_term
+from generator.core.names.pinyin import typed
 from generator.core.values.english_names import choice_in_english
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.core.values.table import ZERO
 from generator.read.formats.cells.units import money_factor
-from generator.read.formats.pinyin import typed
 from generator.read.grids.account_words import private_sub_accounts
 from generator.read.tables.standard_words import standard_word
 from generator.render.answers.ledger_payments import file_of

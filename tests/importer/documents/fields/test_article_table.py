@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator.importer.account.source_lines import OPEN
+from generator.importer.dispositions.source_lines import OPEN
 from generator.importer.documents.recognise_document import RecognisedDocument, recognise_document
 from generator.read.documents.document_yaml import rows_of
 from generator.read.formats.office.text_blocks import DocumentTable, Paragraph

@@ -9,8 +9,8 @@ import pytest
 from generator.compare.changes.rows.file_diff import compare_versions
 from generator.read.documents.document_file import read_document, read_published_document
 from generator.read.folders.source_file import read_bytes
+from generator.read.legacy.exact_keys import with_exact_keys
 from generator.read.record_path import parse_record_path
-from generator.read.stored.exact_keys import with_exact_keys
 from generator.read.tables.table_reader import TableReader
 from generator.render.data.lookups.articles import read_articles
 from tests.support.counties import sample_config

@@ -10,7 +10,7 @@ from generator.desk.web.app_context import AppContext
 from generator.desk.web.form_input import BadFormError, display_file_name
 from generator.importer.receipts.attach_receipts import FILE_LIMIT, FileGuard, UploadedFile
 from generator.importer.staging.preview_checks import public_phone_numbers
-from generator.read.formats.ocr.reader import ocr_problem
+from generator.ocr.reader import ocr_problem
 
 _AT_ONCE = 4
 

@@ -8,7 +8,7 @@ from generator.audit.flags.corrections.corrected_books import CorrectedBooks
 from generator.audit.flags.find_flags import completed
 from generator.audit.flags.flagged_rows import is_figure
 from generator.audit.flags.picked_rows import PickedRow, row_subjects
-from generator.check.books.parties import party_files
+from generator.check.cross_checks.parties import party_files
 from generator.compare.corrections.row_lives import follow_rows, lives_by_row
 from generator.compare.row_history.row_log import RowDict, row_dict
 from generator.core.git.queries import NO_VERSIONS

@@ -16,7 +16,7 @@ from generator.desk.stores.source_account import read_document_source, source_bl
 from generator.desk.stores.table_location import document_items
 from generator.desk.stores.uploads import TableHints, Upload
 from generator.desk.web.app_context import AppContext
-from generator.importer.account.source_lines import LEFT_OUT, OPEN, TAKEN, SourceLine
+from generator.importer.dispositions.source_lines import LEFT_OUT, OPEN, TAKEN, SourceLine
 from generator.importer.documents.fields.document_account import text_field_of
 from generator.importer.documents.identify_document import identify_document, is_document_text
 from generator.importer.documents.reading.text_source import Block, read_source

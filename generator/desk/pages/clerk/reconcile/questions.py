@@ -9,7 +9,7 @@ from enum import StrEnum
 from itertools import accumulate
 
 from generator.check.arithmetic.own_words import category_column
-from generator.check.books.stated_balances import DISAGREEMENTS
+from generator.check.cross_checks.stated_balances import DISAGREEMENTS
 from generator.check.figures import money
 from generator.core.language import _, translate_message, translate_term
 from generator.desk.pages.clerk.reconcile.row_buttons import (

@@ -9,8 +9,8 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from generator.check.books.things import things_of
-from generator.check.books.village_books import Books
+from generator.check.cross_checks.things import things_of
+from generator.check.cross_checks.village_books import Books
 from generator.compare.changes.rows.row_updates import is_kept_by_row
 from generator.core.language import join_texts, translate_term, with_term
 from generator.core.values.item import DisclosureItem

@@ -33,7 +33,7 @@ from generator.importer.receipts.attach_receipts import (
 )
 from generator.importer.receipts.receipt_changes import ReceiptChange, key_of, origin_of
 from generator.importer.staging.preview_checks import public_phone_numbers
-from generator.read.formats.ocr.reader import use_models
+from generator.ocr.reader import use_models
 from generator.read.registers.receipt_store import store_of
 
 # The most files that one form attaches to a row.

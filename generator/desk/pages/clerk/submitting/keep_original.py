@@ -24,7 +24,7 @@ from generator.desk.stores.original_store import (
 )
 from generator.desk.stores.source_account import read_document_source
 from generator.desk.web.app_context import AppContext
-from generator.importer.account.source_lines import LEFT_OUT, TAKEN
+from generator.importer.dispositions.source_lines import LEFT_OUT, TAKEN
 from generator.importer.import_results import ImportedTable
 from generator.read.formats.cells.grid import Grid, cell_name, parse_cell_name
 from generator.read.grids.cell_findings import HIDDEN

@@ -6,8 +6,8 @@ from datetime import timedelta
 from decimal import Decimal
 
 from generator.check.arithmetic.balances import flows_of
-from generator.check.books.ledger_balances import village_balances
-from generator.check.books.village_books import LEDGER, Books
+from generator.check.cross_checks.ledger_balances import village_balances
+from generator.check.cross_checks.village_books import LEDGER, Books
 from generator.check.figures import money
 from generator.core.language import _
 from generator.core.values.period import Period

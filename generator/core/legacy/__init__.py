@@ -1,0 +1,1 @@
+"""Describes how earlier releases read files, for the layers that must still read them that way."""

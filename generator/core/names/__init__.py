@@ -1,0 +1,1 @@
+"""Recognises personal names in Chinese and English text, and spells Chinese names in pinyin."""

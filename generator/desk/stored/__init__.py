@@ -1,1 +1,0 @@
-"""Reads the drafts and originals that an earlier release's desk stored."""

@@ -1,1 +1,0 @@
-"""The books that earlier releases published, where they were read differently."""

@@ -1,1 +1,0 @@
-"""Keeps the addresses of articles that earlier releases published."""

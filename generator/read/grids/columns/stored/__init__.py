@@ -1,1 +1,0 @@
-"""Code that exists only for tables that earlier versions published."""
