@@ -9,6 +9,7 @@ from datetime import date
 from generator.check.cross_checks.village_books import Books
 from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, join_list
+from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.finding import Finding, Place, Severity
 from generator.core.values.resource import Package
 from generator.core.values.village import Village
@@ -37,23 +38,31 @@ from generator.importer.recognise.last_balances import (
 from generator.importer.recognise.opening_rows import with_opening_of_title, with_openings_worded
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.recognise.published_rows import Cells, rows_by_day
-from generator.importer.staging.import_target import ImportState, is_outside, path_of, target_of
+from generator.importer.staging.import_target import (
+    ImportState,
+    is_outside,
+    path_of,
+    saved_table_of,
+    target_of,
+)
 from generator.importer.staging.register_entry import entry_for, open_finding, register_path
 from generator.importer.staging.verdict import TableVerdict
-from generator.importer.write.keep_book import with_book_of_stored_title
 from generator.importer.write.keep_numbers import with_kept_numbers
 from generator.importer.write.keep_opening import with_opening_as_stored
 from generator.importer.write.masked_wording import with_masked_names
-from generator.importer.write.row_limit import with_row_limit
 from generator.importer.write.whole_books import clash_with_records, rival_book, twice_finding
 from generator.importer.write.whole_lists import lost_rows, part_of_period
 from generator.privacy.detectors.detect_personal_data import detect
 from generator.read.folders.find_files import LEDGER
 from generator.read.formats.cells.grid import Grid
+from generator.read.formats.cells.header_names import is_serial
 from generator.read.grids.cell_findings import CellFinding
 from generator.read.package_reader import PackageReader
 from generator.read.tables.csv_file import read_csv
 from generator.read.tables.table_reader import TableReader
+
+# Finds the most digits that a schema's pattern allows: 3 in "[0-9]{1,3}".
+_ROW_NUMBER_END = lazy_regex(r"\[0-9\]\{(?:[0-9]+,)?([0-9])\}$")
 
 
 def place_tables(
@@ -144,8 +153,8 @@ def _as_stored(
     referred: Collection[str],
 ) -> tuple[ParsedTable, list[CellFinding]]:
     """Return ``draft`` with the wording, numbers and optional columns of the table that it corrects."""
-    draft = with_row_limit(draft, file)
-    draft = with_book_of_stored_title(draft, config)
+    draft = _with_row_limit(draft, file)
+    draft = _with_book_of_stored_title(draft, config)
     draft = with_masked_names(draft, config, as_of) if options.masks_names else draft
     draft = with_kept_numbers(
         draft, config, referred, _reverted(draft, config, options), is_own_file=options.has_own_files
@@ -280,3 +289,43 @@ def _add_empty_period(
     if not entry.is_complete:
         display_path = config.display_path(register_path(draft, config))
         report.findings.append((file, CellFinding(open_finding(entry, display_path), draft.sheet)))
+
+
+def _with_book_of_stored_title(draft: ParsedTable, config: CountyConfig) -> ParsedTable:
+    """Return ``draft`` with the owner and account in the stored title, where its own sheet names none.
+
+    A replaced ledger stays in the book that its file's title names, because that title stays.
+    """
+    schema = draft.item.schema
+    unnamed = [
+        field.name
+        for field in schema.book_fields
+        if all(record.cells[field.name] in ("", field.default) for record in draft.records)
+    ]
+    if not unnamed:
+        return draft
+    stored = saved_table_of(draft, config)
+    names = {name: stored.titles.book[name] for name in unnamed if stored and name in stored.titles.book}
+    if not names:
+        return draft
+    return replace(
+        draft, records=tuple(replace(record, cells=record.cells | names) for record in draft.records)
+    )
+
+
+def _with_row_limit(draft: ParsedTable, file: str) -> ParsedTable:
+    """Return ``draft`` with one error in place of one for each row whose number is too long."""
+    schema = draft.item.schema
+    for column in schema.fields:
+        digits = _ROW_NUMBER_END.search(str(column.constraints.get("pattern", "")))
+        is_counter = schema.primary_key == (column.name,) and is_serial(column)
+        if digits and is_counter and len(draft.records) > (limit := 10 ** int(digits[1]) - 1):
+            facts = {"rows": len(draft.records), "limit": limit, "column": column.name}
+            finding = Finding.of("sheet-too-many-rows", Place(file), source=draft.item.source, **facts)
+            others = (
+                cell_finding
+                for cell_finding in draft.findings
+                if cell_finding.finding.place.column != column.name
+            )
+            return replace(draft, findings=(*others, CellFinding(finding, draft.sheet)))
+    return draft

@@ -14,11 +14,10 @@ from pathlib import Path
 from typing import Any
 
 from generator.admin.backups import backup_state as parts
-from generator.admin.backups.backup_state import purges_in, tip_of
+from generator.admin.backups.backup_state import ACCOUNTS, FILES, PUSH_KEYS, purges_in, tip_of
 from generator.admin.backups.continue_log import commit_folder, open_work
 from generator.admin.backups.former_places import remember_destination
 from generator.admin.backups.make_backup import drop_expired, open_backups
-from generator.admin.backups.newest_access import take_newest_access
 from generator.admin.backups.published_lists import as_published
 from generator.admin.backups.restic import Restic, ResticSnapshot
 from generator.admin.backups.waiting_lists import restore_waiting
@@ -31,11 +30,14 @@ from generator.core.git.remote.receipt_refs import RECEIPTS
 from generator.core.git.remote.remote_sync import refs_below
 from generator.core.git.run_git import git_lines, git_output, git_text, run_git
 from generator.core.language import _, join_list, with_qualifier
-from generator.core.system.atomic_write import write_atomic
-from generator.core.values.finding import SetupError
+from generator.core.system.atomic_write import write_atomic, write_unflushed
+from generator.core.values.finding import HaltError, SetupError
 from generator.privacy.purge.erased_history import prune
 from generator.publish.storage.release_folders import open_target
 from generator.read.registers.receipt_store import ReceiptFolder
+
+_ACCESS = (ACCOUNTS, PUSH_KEYS)
+_NEWEST = "newest"
 
 
 def choose_snapshot(restic: Restic, name: str) -> tuple[ResticSnapshot, ResticSnapshot]:
@@ -226,3 +228,34 @@ def _restore_files(state: ServerState, folder: Path, home_folder: Path | None, m
                 ).format(file=path, moment=moment)
         elif not existing:
             write_atomic(path, saved)
+
+
+def take_newest_access(
+    restic: Restic, chosen: ResticSnapshot, stage: Path, *, accepts_older: bool
+) -> ResticSnapshot:
+    """Replace the accounts and keys of ``chosen`` in ``stage``, and return the backup that they are from.
+
+    Accounts and keys come from the newest backup, whichever backup is restored. An older backup would let in
+    again everybody whose account, password or key has been revoked since.
+
+    Raises HaltError if a backup that may be newer than that one is damaged, unless ``accepts_older``.
+    """
+    newest = restic.snapshots()[-1]
+    source = chosen
+    if newest != chosen:
+        with suppress(SetupError):
+            restic.fetch(newest, stage / _NEWEST, only=FILES)
+            for name in _ACCESS:
+                if (path := stage / _NEWEST / FILES / name).is_file():
+                    write_unflushed(stage / FILES / name, path.read_bytes())
+            source = newest
+    has_access = any((stage / FILES / name).is_file() for name in _ACCESS)
+    if has_access and not accepts_older and (source != newest or restic.unreadable()):
+        raise HaltError(
+            _(
+                "Nothing was restored: the newest accounts cannot be read, so accounts and keys that were "
+                "revoked after {moment}, Beijing time, would work again. "
+                "To restore them anyway and revoke them yourself, add --accept-older"
+            ).format(moment=source.beijing_time)
+        )
+    return source

@@ -4,15 +4,16 @@ from __future__ import annotations
 
 import pickle
 import zlib
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date
 from functools import partial
 from operator import itemgetter
 from typing import Any, NamedTuple
 
-from generator.audit.flags.built_flags import built_flags
 from generator.audit.flags.corrections.corrected_books import CorrectedBooks
+from generator.audit.flags.examined_village import ExaminedVillage
 from generator.audit.flags.find_flags import (
     VillageFlags,
     by_money,
@@ -34,15 +35,21 @@ from generator.compare.versions.history_cache import PackedHistory
 from generator.compare.versions.kept_histories import packed_histories
 from generator.compare.versions.timeline import NO_TIMELINE, Timeline
 from generator.core.config.county_config import CountyConfig
-from generator.core.system.cache_database import memory_database
+from generator.core.system.cache_database import DamagedCacheError, memory_database, open_database
 from generator.core.system.gc_pause import gc_paused
 from generator.core.system.parallel_map import parallel_map
+from generator.core.values.finding import SetupError
 from generator.core.values.flag import Flag
 from generator.core.values.per_village import forget_village
 from generator.core.values.village import Village
+from generator.publish.builder.build_paths import BuildPaths
 from generator.publish.builder.config_cache import copied_histories
+from generator.publish.builder.flag_cache import FlagCache
+from generator.publish.builder.flag_inputs import hash_files
+from generator.publish.builder.write_output import require_own_output
 from generator.read.folders.find_files import County
 from generator.read.package_reader import PackageReader
+from generator.read.stems.village_files import list_files
 from generator.read.village_receipts import read_with_receipts
 
 
@@ -147,7 +154,7 @@ def read_flags(
 
     def examined(villages: Iterable[Village]) -> dict[str, _PartedFlags]:
         histories = {village: history_of(village.folder) for village in villages}
-        built = built_flags(config, as_of, histories, setup=setup, in_full=chosen)
+        built = _built_flags(config, as_of, histories, setup=setup, in_full=chosen)
         by_slug = {slug: _parted(flags) for slug, flags in built}
         unread = [village for village in histories if village.slug not in by_slug]
         tasks = [(village, histories[village] if village.slug in chosen else None) for village in unread]
@@ -212,3 +219,34 @@ def _packed(value: object) -> bytes:
 
 def _unpacked(packed: bytes) -> Any:
     return pickle.loads(zlib.decompress(packed))  # noqa: S301 (packed by this run, and never stored)
+
+
+def _built_flags(
+    config: CountyConfig,
+    day: date,
+    histories: Mapping[Village, PackedHistory],
+    *,
+    setup: str,
+    in_full: Collection[str],
+) -> Iterator[tuple[str, VillageFlags]]:
+    """Yield the slug and flags of each village that need not be read; ``setup`` is the ``config_digest``.
+
+    The flags are those of the last build, for villages whose inputs are still the same.
+
+    Only the villages ``in_full`` include their notes. For the others, a summary is enough for comparisons.
+    """
+    paths = BuildPaths.below(config.root)
+    if not setup or not paths.flags.is_file():
+        return
+    with suppress(DamagedCacheError, SetupError), open_database(paths.flags, read_only=True) as database:
+        # Refuse a cache that was committed to the repository, because it could hide flags from an auditor.
+        require_own_output(config.root, [paths.flags.parent])
+        cache = FlagCache(database, day, config, histories)
+        for village, history in histories.items():
+            slug = village.slug
+            files = hash_files(village, list_files(village, config), config)
+            if not cache.is_made_from(slug, files, history, setup):
+                continue
+            examined = cache.load(slug) if slug in in_full else cache.load_summary(slug)
+            if isinstance(examined, ExaminedVillage):
+                yield slug, examined.found

@@ -17,7 +17,7 @@ from generator.compare.changes.rows.redaction import HIDDEN, redact_text
 from generator.compare.corrections.correction_kinds import Correction
 from generator.compare.corrections.correction_phrases import author_text
 from generator.compare.corrections.moved_tables import with_moved_tables
-from generator.compare.corrections.published_corrections import read_histories
+from generator.compare.corrections.published_corrections import read_corrections, read_histories
 from generator.compare.corrections.row_lives import RowLife, cells_by_column, follow_records, row_identity
 from generator.compare.diff.book_titles import title_with_book
 from generator.compare.diff.diff_phrases import refusal_text
@@ -32,7 +32,6 @@ from generator.compare.row_history.asked_rows import (
 )
 from generator.compare.row_history.committed_changes import committed_changes
 from generator.compare.row_history.record_log import ChangeDict, record_changes
-from generator.compare.row_history.referred_rows import asked_reference, row_referred_to
 from generator.compare.versions.document_histories import with_document_stems
 from generator.compare.versions.kept_histories import KeptHistories
 from generator.compare.versions.timeline import Timeline, VillageHistory
@@ -40,7 +39,8 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.language import _, join_statements, translate_message
 from generator.core.system.cache_database import CacheDatabase
 from generator.core.values.resource import Package, without_lists
-from generator.core.values.spoken_references import is_sayable
+from generator.core.values.row_references import ReferredRow
+from generator.core.values.spoken_references import is_sayable, reference_in
 from generator.core.values.village import Village
 from generator.privacy.detectors.detect_personal_data import office_lines
 from generator.privacy.detectors.masking import without_any_name
@@ -109,8 +109,8 @@ def asked_row_log(
     records = _all_records(package, timeline, config)
     asked, row = _asked_records(words, records, package)
     referred = None
-    if len(asked) == 1 and (reference := asked_reference(text, row, asked[0], village)):
-        referred = row_referred_to(reference, asked[0], village, history[1], config)
+    if len(asked) == 1 and (reference := _asked_reference(text, row, asked[0], village)):
+        referred = _row_referred_to(reference, asked[0], village, history[1], config)
     if referred is not None:
         asked = [record for record in records if (record.name, record.stem) == referred.page] or asked
         row = words_of(referred.number)
@@ -364,3 +364,28 @@ def _redactor(life: RowLife, offices: frozenset[str]) -> Callable[[str, str], st
     return lambda text, column: (
         translate_message(HIDDEN) if text in hidden else redact_text(text, column, offices)
     )
+
+
+def _asked_reference(text: str, row: Words, subject: RecordPath, village: Village) -> Words:
+    """Return the row's reference in a link or an inquiry number; nothing if ``text`` is neither of these.
+
+    A row's "reference" is the number under which it was first published; see
+    ``corrections.reference_register``.
+    """
+    # A link to a row ends in its anchor, such as "#n005b".
+    if "#n" in text:
+        return words_of(text.rpartition("#n")[2])
+    page = reference_in(village.slug, subject.name, subject.stem)
+    return row if text.lower().startswith(f"{page}-".lower()) else ()
+
+
+def _row_referred_to(
+    reference: Words, subject: RecordPath, village: Village, timeline: Timeline, config: CountyConfig
+) -> ReferredRow | None:
+    """Return the row that has a reference; None if the table's references are simply its rows' numbers."""
+    package = PackageReader(config).read_package(village)
+    history = read_corrections(CheckedVillage(package, (), date.max, None), timeline, config)
+    page = history.references.get((subject.name, subject.stem))
+    if page is None:
+        return None
+    return next((row for given, row in page.given.items() if words_of(given) == reference), None)

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
+from contextvars import copy_context
 from functools import partial, wraps
 from pathlib import Path
 from typing import Any, Protocol, TypeVar, cast
@@ -16,11 +18,36 @@ from generator.core.values.finding import SetupError
 from generator.desk.submissions.journal import is_unfinished, journalled
 from generator.desk.submissions.plain_words import plain_words
 from generator.desk.submissions.record_roots import RecordRoots
-from generator.desk.submissions.writer import Writer
 from generator.desk.sync.publisher_thread import PublisherThread
 from generator.read.folders.find_files import County
 
 _Method = TypeVar("_Method", bound=Callable[..., Any])
+_Result = TypeVar("_Result")
+
+
+class Writer:
+    """Runs writes one at a time, in the order of their arrival. Until ``start``, their callers run them.
+
+    Its one thread writes submissions, approvals and all else that people ask the desk to commit.
+    """
+
+    def __init__(self) -> None:
+        self._executor: ThreadPoolExecutor | None = None
+        self._thread: threading.Thread | None = None
+
+    def start(self) -> None:
+        """Run all further writes in the writer's thread."""
+        self._executor = ThreadPoolExecutor(1, "writer", self._note_thread)
+
+    def run(self, write: Callable[[], _Result]) -> _Result:
+        """Wait for the turn of ``write``, run it and return its result; its exceptions are passed on."""
+        if self._executor is None or threading.current_thread() is self._thread:
+            return write()
+        # The context carries the language of messages.
+        return self._executor.submit(copy_context().run, write).result()
+
+    def _note_thread(self) -> None:
+        self._thread = threading.current_thread()
 
 
 class _WritingService(Protocol):

@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
 
 from generator.core.system.shown_names import printable
-from generator.core.values.finding import Finding
+from generator.core.values.finding import Finding, Place
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_run import ImportRun
 from generator.importer.read.cell_edits import with_cells, with_edits
 from generator.importer.read.following_balances import following_balances, has_edited_balances
 from generator.importer.read.yaml_lists import payments_workbook
-from generator.importer.recognise.answers.given_rows import answers_for
 from generator.importer.recognise.identity.own_words import own_words
 from generator.importer.recognise.join_tables import closings_before
 from generator.importer.recognise.last_balances import (
@@ -24,7 +23,8 @@ from generator.importer.recognise.recognise_tables import recognise_tables
 from generator.importer.recognise.table_identity import GivenIdentity
 from generator.importer.recognise.trial_sheets import TrialSheet
 from generator.importer.workbooks.open_file import holds_anything, open_workbook
-from generator.read.formats.cells.grid import Grid, Workbook
+from generator.privacy.file_names import without_maskable
+from generator.read.formats.cells.grid import Grid, Workbook, parse_cell_name
 from generator.read.formats.cells.row_words import Role
 from generator.read.formats.decode_text import decode_or_none, encoded_like
 from generator.read.formats.text_encodings import is_foreign
@@ -97,7 +97,7 @@ def _parse_workbook(file: str, workbook: Workbook, parsed: ParsedSources, run: I
     """Add the drafts of one workbook to ``parsed``."""
     options = run.options
     report = run.report
-    rows, unplaced = answers_for(workbook, options.rows)
+    rows, unplaced = _answers_for(workbook, options.rows)
     report.findings += [(file, finding) for finding in unplaced]
     parsed.answers |= rows
     context = replace(run.context, rows=rows)
@@ -161,3 +161,38 @@ def _with_checked_identity(
         return draft
     errors = options.check_identity(workbook.file, draft, own_words(draft, workbook, len(identity.folders)))
     return replace(draft, findings=(*draft.findings, *(CellFinding(error, draft.sheet) for error in errors)))
+
+
+def _answers_for(
+    workbook: Workbook, answers: Mapping[tuple[str, str, str], Role]
+) -> tuple[dict[tuple[str, str], dict[str, Role]], list[CellFinding]]:
+    """Return the answers about ``workbook`` by file and sheet, and a finding for each that names no cell."""
+    filled = {
+        grid.name: grid
+        for grid in workbook.grids
+        if any(not sheet_cell.is_blank for row in grid.rows for sheet_cell in row)
+    }
+    by_sheet: dict[tuple[str, str], dict[str, Role]] = {}
+    findings = []
+    for (file, sheet, cell), role in answers.items():
+        if file != workbook.file:
+            continue
+        grid = filled.get(_sheet_meant(sheet, filled))
+        position = parse_cell_name(f"A{cell}" if cell.isdigit() else cell)
+        if grid is None or position is None or position[0] >= len(grid.rows) or position[1] >= grid.width:
+            name = f"{sheet}:{cell}".lstrip(":")
+            findings.append(CellFinding(Finding.of("sheet-row-answer", Place(file), cell=name)))
+        else:
+            by_sheet.setdefault((file, grid.name), {})[cell] = role
+    return by_sheet, findings
+
+
+def _sheet_meant(given: str, names: Collection[str]) -> str:
+    """Return the name of the sheet that an answer refers to; "" unless exactly one sheet fits.
+
+    An answer may leave out the sheet, or write its name with the stars that a report prints in it.
+    """
+    if given in names:
+        return given
+    fitting = [name for name in names if given in ("", without_maskable(name))]
+    return fitting[0] if len(fitting) == 1 else ""

@@ -20,14 +20,14 @@ from generator.core.values.publication_log import PURGES
 from generator.privacy.purge.cited_ids import CitedIds
 from generator.privacy.purge.erased_history import git_folder, prune, site_refs, stored_objects
 from generator.privacy.purge.filter_repo import rewrite_refs
-from generator.privacy.purge.find_citations import find_citations
-from generator.privacy.purge.find_value import ExtractTexts, SearchResult, find_values
+from generator.privacy.purge.find_value import ExtractTexts, SearchResult, find_values, list_objects
 from generator.privacy.purge.purge_record import PurgeRecord, line_digests, write_record
 from generator.privacy.purge.replaced_commits import published_ids, write_list
-from generator.privacy.purge.value_patterns import ValuePatterns
+from generator.privacy.purge.value_patterns import ValuePatterns, is_text
 
 _NO_HOOKS = ("-c", "core.hooksPath=/dev/null", "-c", "commit.gpgSign=false")
 _UNFINISHED = ("MERGE_HEAD", "CHERRY_PICK_HEAD", "REVERT_HEAD", "rebase-merge", "rebase-apply", "BISECT_LOG")
+_SHORT_ID = 7
 
 
 class PurgeRefusedError(WordedError):
@@ -190,7 +190,7 @@ def purge_history(
     )
     path = _commit_record(root, record.with_digests(), signer)
     id_list = write_list(root, root / path, {**commits, **dict.fromkeys(site_commits)})
-    citations = tuple(map(redact, find_citations(root, replaced)))
+    citations = tuple(map(redact, _find_citations(root, replaced)))
     return PurgeResult(path, left, is_clean, commits, id_list, citations)
 
 
@@ -276,3 +276,30 @@ def _commit(root: Path, names: list[str]) -> None:
         message = _("Purge personal information from the history, recorded in {name}").format(name=names[0])
     options = ("--quiet", "--no-verify", "--message", message)
     run_git(root, *_NO_HOOKS, "commit", *options, "--", *names)
+
+
+def _find_citations(root: Path, replaced: CitedIds) -> list[str]:
+    """Return the paths, refs and abbreviated commits at ``root`` that cite a ``replaced`` object.
+
+    These places remain after a purge, because the purge could not edit them.
+    """
+    blobs = set()
+    commits = []
+    for object_id, kind, content in list_objects(root):
+        if kind == b"blob":
+            if is_text(content) and replaced.occur_in(content, is_message=False):
+                blobs.add(object_id)
+        elif kind != b"tree":
+            message = content.partition(b"\n\n")[2]
+            if replaced.occur_in(message, is_message=True):
+                commits.append(object_id[:_SHORT_ID])
+    paths = set()
+    for change in list_changes(root, ("--all",)):
+        if change.blob in blobs or replaced.occur_in(_encoded(change.path), is_message=False):
+            paths.add(change.path)
+    refs = [ref for ref in refs_below(root) if replaced.occur_in(_encoded(ref), is_message=True)]
+    return [*sorted(paths), *refs, *commits]
+
+
+def _encoded(name: str) -> bytes:
+    return name.encode("utf-8", "surrogateescape")

@@ -22,8 +22,8 @@ from generator.core.git.repository import Repository
 from generator.core.git.run_git import git_output
 from generator.core.language import _
 from generator.core.values.finding import Finding, Place, SetupError
+from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import PURGES
-from generator.publish.push.pushed_log import foreign_log_lines
 from generator.publish.push.pushed_purges import (
     after_purge,
     new_purges,
@@ -80,7 +80,7 @@ def check_push(
     if before is None:
         # The first push creates the county, so there are no rules yet.
         return []
-    if not is_proposed and (forged := foreign_log_lines(repository, before, tip, prefix)):
+    if not is_proposed and (forged := _foreign_log_lines(repository, before, tip, prefix)):
         return forged
     permissions = _rules_at(repository, before, prefix)
     if permissions is None:
@@ -332,3 +332,35 @@ def _unsigned_commit_findings(
         if len(commit.parents) < 2 and not repository.signer_of(commit.id, allowed or b""):
             path = commit.changes[0].path if commit.changes else prefix + SIGNERS
             yield Finding.of("commit-unsigned", Place(path), commit=commit.short)
+
+
+def _foreign_log_lines(repository: Repository, before: str, tip: str, prefix: str) -> list[Finding]:
+    """Return a finding if ``tip`` appends log entries that the server did not write.
+
+    The server's entries are those of the served log, the commit ``before`` and its working copy. Damage to
+    the served entries is not reported, because the next publication repairs it. This is checked only on a
+    server that has published, and that was installed as the only writer of its log.
+    """
+    names = [f"{commit}:{prefix}{LOG}" for commit in (before, tip)]
+    # Both commits have the same log.
+    if len(set(repository.blobs(names))) == 1:
+        return []
+    if git_output(repository.repo_root, "config", "--type=bool", "cunwu.ownlog") != "true":
+        return []
+    target, work = (
+        git_output(repository.repo_root, "config", f"cunwu.{name}") for name in ("target", "work")
+    )
+    served = _lines_at(Path(target, "current", LOG)) if target and work else []
+    if not served:
+        return []
+    old, new = ((content or b"").splitlines() for content in repository.read(names))
+    count = len(served)
+    in_work_tree = _lines_at(Path(work or "", prefix, LOG))
+    # Accept the entries beyond the served ones only if the server already has the same ones.
+    if any(new[count:] == known[count : len(new)] for known in (old, in_work_tree)):
+        return []
+    return [Finding.of("push-log", Place(prefix + LOG, count + 1))]
+
+
+def _lines_at(path: Path) -> list[bytes]:
+    return path.read_bytes().splitlines() if path.is_file() else []

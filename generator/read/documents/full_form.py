@@ -7,19 +7,22 @@ top-level fields, and its "parts" are its lists. ``top`` holds the head's values
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from generator.core.config.strict_yaml.yaml_result import Lines, YamlProblem, YamlText
+from generator.core.config.strict_yaml.yaml_result import Lines, YamlPath, YamlProblem, YamlText
 from generator.core.values.english_names import english_name
 from generator.core.values.item import TableSchema
 from generator.read.documents.amendments.amendment_form import amendment_form
+from generator.read.documents.amendments.change_marks import KeyRole, key_role
 from generator.read.documents.document_keys import (
     KeyedRow,
     field_for,
     is_english_name,
+    labelled,
+    leaves,
     main_list,
     names_list,
     role_for,
@@ -30,27 +33,32 @@ from generator.read.documents.elections.election_rows import complete_election
 from generator.read.documents.elections.named_winners import listed_winners
 from generator.read.documents.elections.stated_round import take_stated_round
 from generator.read.documents.list_entries import ListEntries, ShapeError, caption_cell, tally_keys
+from generator.read.documents.prose.labels import ends_sentence
 from generator.read.documents.prose.rules_dates import date_by_amendment
 from generator.read.documents.quoted_values import (
     quote_undated_votes,
     quote_unknown_keys,
     quote_values_in_words,
 )
-from generator.read.documents.split_sentences import with_whole_sentences
-from generator.read.documents.status_keys import take_statuses
 from generator.read.documents.typed_articles import (
+    is_never_shown,
     is_rule,
     mark_unnumbered,
     number_articles,
     take_chapters,
     take_own_keys,
 )
-from generator.read.documents.unordered_dates import settle_dates
 from generator.read.formats.cells.article_numbers import is_article
+from generator.read.formats.cells.cell_parser import ParseOptions, read_cell
+from generator.read.formats.cells.date_orders import date_readings
+from generator.read.formats.cells.date_parser import UNORDERED_DAY
+from generator.read.formats.cells.grid import text_cell
 from generator.read.formats.cells.normalise_label import listed_word
+from generator.read.tables.saved_table import period_of
 
 _Parts = Mapping[str, TableSchema]
 _Lists = dict[str, list[KeyedRow]]
+_THOUSANDS_DIGITS = 3
 
 
 def full_form(document: YamlText, head: TableSchema, parts: _Parts, file: str = "") -> YamlText:
@@ -63,7 +71,7 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts, file: str = 
         return document
     document = _unwrapped(document, head, parts)
     if main and parts[main].is_rule_book and head.name_of("text"):
-        document = amendment_form(with_whole_sentences(document), head, main, parts[main])
+        document = amendment_form(_with_whole_sentences(document), head, main, parts[main])
     rest = dict(document.value)
     doubts = list(document.doubts)
     lists: _Lists = {}
@@ -100,13 +108,13 @@ def full_form(document: YamlText, head: TableSchema, parts: _Parts, file: str = 
         doubts += complete_election(top, lists, head, parts)
         cells = {name: [row.cells for row in rows] for name, rows in lists.items()}
         take_stated_round(top.cells, cells, parts, file)
-        settle_dates(top, lists, head, parts, file)
+        _settle_dates(top, lists, head, parts, file)
     elif lists.get(main) and parts[main].name_of("label"):
-        settle_dates(top, lists, head, parts, file)
+        _settle_dates(top, lists, head, parts, file)
         if date_by_amendment(top, head):
             quote_undated_votes(top, lists, head, parts)
         take_own_keys(top, lists[main], head, parts[main])
-        doubts += take_statuses(lists[main], head, parts[main])
+        doubts += _take_statuses(lists[main], head, parts[main])
         doubts += mark_unnumbered(lists[main], parts[main])
     quoted = quote_values_in_words(top, lists, head, parts) if lists.get(main) else set()
     if lists.get(main) and head.name_of("text"):
@@ -284,3 +292,103 @@ def _lines(top: KeyedRow, lists: Mapping[str, list[KeyedRow]]) -> Lines:
             lines[name, index] = row.line
             lines.update({(name, index, key): line for key, line in row.lines.items()})
     return lines
+
+
+def _with_whole_sentences(document: YamlText) -> YamlText:
+    """Return ``document`` with ``[Do not dump rubbish, ash or stones.]`` as a list of one sentence.
+
+    Inside brackets or braces, YAML splits a sentence at its commas.
+    """
+    return replace(document, value=_rejoined(document.value, (), document.lines))
+
+
+def _rejoined(value: Any, path: YamlPath, lines: Lines) -> Any:
+    if not isinstance(value, (dict, list)):
+        return value
+    entries: dict[Any, Any] = {}
+    last: Any = None
+    for key, entry in value.items() if isinstance(value, dict) else enumerate(value):
+        rest = entry
+        if isinstance(value, dict):
+            # Inside braces, the rest of a sentence is read as a key without a value.
+            rest = key if entry == "" else None
+        line = lines.get((*path, key))
+        is_same_line = line is not None and line == lines.get((*path, last))
+        sentence = _continued(entries[last], rest) if is_same_line else ""
+        if sentence:
+            entries[last] = sentence
+        else:
+            entries[key] = _rejoined(entry, (*path, key), lines)
+            last = key
+    return entries if isinstance(value, dict) else list(entries.values())
+
+
+def _continued(start: object, rest: object) -> str:
+    """Return the sentence that ``start`` begins and ``rest`` continues; "" if they are separate values."""
+    if not isinstance(start, str) or not isinstance(rest, str):
+        return ""
+    if not start[:1].isupper() or ends_sentence(start) or " " not in start + rest:
+        return ""
+    if start[-1].isdecimal() and len(rest) >= _THOUSANDS_DIGITS and rest[:_THOUSANDS_DIGITS].isdecimal():
+        return f"{start},{rest}"
+    return f"{start}, {rest}" if rest[:1].islower() else ""
+
+
+def _take_statuses(rows: Sequence[KeyedRow], head: TableSchema, schema: TableSchema) -> Iterator[YamlProblem]:
+    """Settle the keys that ``take_own_keys`` left, because their values look like personal data.
+
+    No article may be published without a key that may repeal it.
+
+    A status is quoted in its article. Any other key is an error, since it may be a status too.
+    """
+    if head.has_plain_articles:
+        return
+    text = schema.name_of("text") or ""
+    refused: dict[str, int] = {}
+    for row in rows:
+        for key in [key for key, cell in row.cells.items() if cell and not field_for(key, schema)]:
+            if key_role(key) is KeyRole.CHANGES and text in row.cells:
+                status = labelled(key, "; ".join(leaves(row.cells.pop(key))))
+                row.cells[text] = f"{row.cells[text]}\n{status}"
+            elif not is_never_shown(key, head):
+                refused.setdefault(key, row.line)
+    for key, line in refused.items():
+        known = "text, status" if key.isascii() else "内容、状态"
+        yield YamlProblem("key-unknown", line, {"key": key, "known": known})
+
+
+def _settle_dates(
+    top: KeyedRow,
+    lists: Mapping[str, Sequence[KeyedRow]],
+    head: TableSchema,
+    parts: Mapping[str, TableSchema],
+    file: str,
+) -> None:
+    """Rewrite the dates if only one order fits them all, or puts a vote in the period of the file's name.
+
+    These are dates such as 20/09/2026, in which either the day or the month may come first.
+    """
+    rows = [(top, head), *((row, parts[name]) for name in lists for row in lists[name])]
+    cells = []
+    matches = []
+    for row, schema in rows:
+        for field in schema.fields:
+            text = str(row.cells.get(field.name)) if field.type == "date" else ""
+            if text.isdecimal():
+                # A spreadsheet saves a date as its serial number if the cell has lost its format.
+                answer = read_cell(text_cell(text), field, ParseOptions())
+                row.cells[field.name] = answer if isinstance(answer, str) else text
+            elif match := UNORDERED_DAY.fullmatch(text):
+                cells.append((row, field))
+                matches.append(match)
+    period = period_of(file)
+    span = (period.start, period.end) if period else None
+    readings = date_readings(matches, span)
+    if len(readings) > 1 and period:
+        votes = [index for index, (_row, field) in enumerate(cells) if field.role == "date"]
+        readings = {
+            days for days in readings if any(period.start <= days[vote] <= period.end for vote in votes)
+        }
+    if len(readings) == 1:
+        for (row, field), day in zip(cells, readings.pop(), strict=True):
+            row.cells[field.name] = day.isoformat()

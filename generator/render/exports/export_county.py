@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import shutil
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -25,11 +26,10 @@ from generator.core.values.publication_log import LogEntry, read_log
 from generator.privacy.scan.private_folders import require_private_root
 from generator.read.folders.find_files import walk_county
 from generator.render.exports.csv_export import CsvWriter, PackageWriter
-from generator.render.exports.datasette_metadata import write_metadata
 from generator.render.exports.export_rows import log_rows
 from generator.render.exports.export_tables import TABLES, ExportTable, Row, fixed_tables
 from generator.render.exports.parquet_export import ParquetWriter
-from generator.render.exports.sqlite_export import SqliteWriter
+from generator.render.exports.sqlite_export import NAME, SqliteWriter
 from generator.render.exports.village_exporter import ExportedVillage, ExportLanguage, VillageExporter
 from generator.render.parts.place_names import county_title
 
@@ -122,7 +122,7 @@ def export_county(
             _add_queries(temp_folder, open_tables, config, query_lines)
         result = _export_villages(config, [open_tables], as_of, workers=workers, progress=progress)
         if form == "sqlite":
-            write_metadata(temp_folder, open_tables.title, open_tables.begun.values())
+            _write_metadata(temp_folder, open_tables.title, open_tables.begun.values())
         if target.exists():
             target.rmdir()
         temp_folder.rename(target)
@@ -254,3 +254,22 @@ def _export_villages(
         open_tables.finish(entries)
     result.rows = exports[0].rows
     return result
+
+
+def _write_metadata(folder: Path, title: str, tables: Iterable[ExportTable]) -> None:
+    """Write metadata.json into ``folder``, with a query for each SQL file that is there.
+
+    The file gives Datasette the export's titles and ready queries.
+    """
+    database = {
+        "tables": {table.name: _described(table) for table in tables},
+        "queries": {path.stem: {"sql": path.read_text("utf-8")} for path in sorted(folder.glob("*.sql"))},
+    }
+    metadata = {"title": title, "databases": {Path(NAME).stem: database}}
+    # Datasette reads the file in the system's encoding, so all characters are written as ASCII.
+    (folder / "metadata.json").write_bytes(json.dumps(metadata, indent=1).encode() + b"\n")
+
+
+def _described(table: ExportTable) -> dict[str, object]:
+    notes = {column.name: column.note for column in table.columns if column.note}
+    return {"description": table.title, "columns": notes}

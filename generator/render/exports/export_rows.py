@@ -7,6 +7,8 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
+from generator.check.arithmetic.balances import RunningBalance
+from generator.check.arithmetic.stray_totals import entry_rows
 from generator.core.language import _, translate_message
 from generator.core.values.names import Names, names_in
 from generator.core.values.publication_log import LogEntry
@@ -17,12 +19,16 @@ from generator.read.folders.stored_files import canonical_path
 from generator.render.data.village_data import VillageData
 from generator.render.exports.correction_rows import correction_rows
 from generator.render.exports.export_tables import (
+    LEDGER,
+    LIST_TOTALS,
     LOG,
     LOG_CHANGES,
     NUMBER,
     PERIODS,
     PUBLICATIONS,
+    ROW_KINDS,
     STRING,
+    SUBSIDIES,
     VILLAGES,
     Cell,
     ExportColumn,
@@ -32,8 +38,10 @@ from generator.render.exports.export_tables import (
     columns_by_field,
     period_and_slug,
 )
-from generator.render.exports.summable_rows import summable_rows
 from generator.render.portal.dictionary_pages import KIND_TITLES
+from generator.subjects.finance.ledger_file import LedgerFile
+from generator.subjects.finance.rows import EntryKind
+from generator.subjects.subsidies.batch import LISTS, list_batch
 
 
 def village_rows(village: Village) -> Iterator[tuple[str, Row]]:
@@ -145,3 +153,38 @@ def _cell(value: Any, kind: str) -> Cell:
     if isinstance(value, Decimal):
         return format(value, "f")
     return value.isoformat() if isinstance(value, date) else str(value)
+
+
+def summable_rows(resource: Resource, language: str = "") -> Iterator[tuple[str, Row]]:
+    """Yield what ``resource`` adds to the tables of row kinds and list totals, with the table's name.
+
+    The export's views of finances and subsidies add up these rows.
+    """
+    if resource.is_held_back or resource.item.schema.currency:
+        return
+    item = resource.item
+    names = names_in(language)
+    place = (resource.village.slug, resource.filed_period.text, resource.slug)
+    if item.name == LISTS and resource.private_list.commitment:
+        batch = list_batch(resource)
+        amount = batch.amount
+        if amount and batch.is_recovery:
+            amount = -amount
+        scheme = names.choice(batch.name) or None
+        yield LIST_TOTALS, (*place, resource.title, batch.rows, amount, scheme, batch.kind.value)
+    elif item.name in (LEDGER, SUBSIDIES) and not item.is_private:
+        for index, kind, category in _entries(resource):
+            standard = category and names.choice(category)
+            yield ROW_KINDS, (*place, item.name, resource.table.lines[index], kind, standard, index + 1)
+
+
+def _entries(resource: Resource) -> Iterator[tuple[int, str, str | None]]:
+    """Yield index, kind and standard category of each row that is not a total, an opening or a transfer."""
+    table = resource.table
+    if not resource.item.has_check(RunningBalance):
+        yield from ((index, "standard", None) for index in entry_rows(resource.item, table))
+        return
+    file = LedgerFile(resource)
+    for index, (kind, category) in enumerate(zip(file.kinds, file.filed_as, strict=True)):
+        if kind not in (EntryKind.OPENING, EntryKind.TRANSFER):
+            yield index, kind.value, None if kind is EntryKind.UNCLASSIFIED else category

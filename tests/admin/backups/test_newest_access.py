@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from generator.admin.backups.backup_state import ACCOUNTS, FILES, PUSH_KEYS
-from generator.admin.backups.newest_access import take_newest_access
 from generator.admin.backups.restic import Restic
+from generator.admin.backups.restore_backup import take_newest_access
 from generator.core.system.atomic_write import write_unflushed
 from generator.core.values.finding import HaltError
 from tests.support.publish.restic_keys import cheapen_key

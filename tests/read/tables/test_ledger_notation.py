@@ -18,7 +18,7 @@ from generator.read.registers.mapping_file import mappings_text
 from generator.read.tables.csv_file import read_as_shown
 from generator.read.tables.mapping_questions import proposals_for
 from generator.read.tables.table_reader import TableReader
-from generator.render.exports.summable_rows import summable_rows
+from generator.render.exports.export_rows import summable_rows
 from tests.support.desk.clerks import git_county
 from tests.support.readers.stored_ledgers import VILLAGE, errors, ledgers, read, totals
 

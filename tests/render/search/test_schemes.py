@@ -11,7 +11,7 @@ import pytest
 from generator.core.values.batch_name import BatchKind, BatchName
 from generator.core.values.list_commitment import commitment_of
 from generator.read.registers.commitment_file import commitment_text, read_commitment
-from generator.render.exports.summable_rows import summable_rows
+from generator.render.exports.export_rows import summable_rows
 from tests.support.pages.drawing import SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.posted_list import POSTED

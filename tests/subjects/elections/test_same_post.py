@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from generator.subjects.elections.committee import PostNames
 from generator.subjects.elections.election import CHAIR, DEPUTY_CHAIR, MEMBER
-from generator.subjects.elections.same_post import PostNames
 from tests.support.subjects.votes import candidate, vote
 
 

@@ -14,7 +14,6 @@ from generator.core.config.catalogue.constraints import (
     read_choices,
     read_constraints,
 )
-from generator.core.config.catalogue.row_summaries import load_row_summary
 from generator.core.config.catalogue.short_forms import (
     load_short_form,
     with_short_spellings,
@@ -34,9 +33,12 @@ from generator.core.values.item import (
     FALSE_TEXTS,
     TRUE_TEXTS,
     Field,
+    RowSummary,
     TableSchema,
 )
 from generator.core.values.receipt import ROLE
+
+_SUMMARY_NUMBERS = ("amount", "remaining")
 
 
 def load_table_schema(section: Section, privacy: Mapping[str, str], *, title: str) -> TableSchema:
@@ -59,7 +61,7 @@ def load_table_schema(section: Section, privacy: Mapping[str, str], *, title: st
     is_optional = bool(title) and section.flag("optional")
     row = None
     with section.recovering():
-        row = load_row_summary(section.section("row"), fields)
+        row = _load_row_summary(section.section("row"), fields)
     if title:
         title = section.text("title", title)
         section.close()
@@ -197,3 +199,34 @@ def _require_optional(section: Section, fields: Sequence[Field], primary_key: Co
                 "true, and no constraints"
             )
             section.report(problem, "fields")
+
+
+def _load_row_summary(section: Section, fields: Sequence[Field]) -> RowSummary | None:
+    """Return what ``section`` names, if anything; raises SetupError for a column that cannot be used.
+
+    The section is a table's ``row``: the columns that are shown while a row is collapsed.
+    """
+    by_name = {field.name: field for field in fields}
+    parts: dict[str, str] = {}
+    for key in ("title", "outcome", "amount", "notes", "facts", "state", "remaining"):
+        is_list = key not in ("title", "state") and isinstance(section.plain(key), list)
+        for name in section.texts(key) if is_list else filter(None, [section.text(key, "")]):
+            if name not in by_name:
+                section.fail(_("There is no column “{key}”").format(key=name), key)
+            if key in _SUMMARY_NUMBERS and not by_name[name].is_numeric:
+                section.fail(_("There is no numeric column “{key}”").format(key=name), key)
+            if name in parts or by_name[name].role == ROLE:
+                section.fail(
+                    _("“{key}” cannot be used here: name each column once, and never the receipts").format(
+                        key=name
+                    ),
+                    key,
+                )
+            parts[name] = key
+    words = {key: section.texts(key) for key in ("unfinished", "done") if key in section}
+    for key in words:
+        state = by_name[section.text("state")]
+        if "enum" in state.constraints and not state.words:
+            section.choices(key, tuple(state.constraints["enum"]))
+    section.close()
+    return RowSummary(parts, **words) if parts else None

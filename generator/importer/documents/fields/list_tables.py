@@ -12,16 +12,19 @@ from generator.core.values.column_mapping import ColumnMapping
 from generator.core.values.item import DisclosureItem, Field, TableSchema
 from generator.core.values.names import names_in
 from generator.importer.dispositions.source_lines import LEFT_OUT, OPEN, UNDERSTOOD
-from generator.importer.documents.fields.article_table import take_article_table
 from generator.importer.documents.fields.document_candidates import post_above, round_at
 from generator.importer.documents.fields.document_reading import DocumentReading
 from generator.importer.documents.fields.document_tally import ROW_NUMBERS, take_tally
 from generator.importer.recognise.value_aliases import spellings_for
 from generator.read.documents.document_keys import main_list
+from generator.read.documents.full_form import full_form
 from generator.read.documents.prose.days import is_signers
+from generator.read.documents.rules_table import rules_in_rows
 from generator.read.formats.cells.amounts import read_amount
+from generator.read.formats.cells.article_numbers import is_article
 from generator.read.formats.cells.header_names import Vocabulary
 from generator.read.formats.cells.normalise_label import normalise_label
+from generator.read.formats.cells.text_file import TextProblem
 from generator.read.formats.office.text_blocks import DocumentTable, row_text
 from generator.read.grids.heading.footers import is_footer
 from generator.read.grids.heading.row_kinds import is_total
@@ -43,7 +46,7 @@ class ColumnGroup:
 def take_list_table(reading: DocumentReading, table: DocumentTable, first: int) -> None:
     """Take a table that fills a list, if it does; its rows are the blocks from ``first`` on."""
     list_name, start, groups = find_list_heading(reading.item, table)
-    if take_article_table(reading, table, first, list_name, start):
+    if _take_article_table(reading, table, first, list_name, start):
         return
     if list_name in ("", main_list(reading.item.parts)) and take_tally(reading, table, first):
         return
@@ -187,3 +190,37 @@ def _yes_no_value(heading: str, column: Field, text: str) -> str:
     if subject in words and text in ("是", "√", "✓"):
         return subject
     return f"未{subject}" if text in ("否", "×") and f"未{subject}" in words else text
+
+
+def _take_article_table(
+    reading: DocumentReading, table: DocumentTable, first: int, list_name: str, start: int
+) -> bool:
+    """Take a table whose rows are the blocks from ``first`` on; return False if they are not articles.
+
+    The table is read as the same table would be read in a CSV file.
+
+    ``list_name`` is the list that the header in row ``start`` fits, or "" if it fits none.
+    """
+    item = reading.item
+    name = main_list(item.parts)
+    if not name or not item.parts[name].is_rule_book:
+        return False
+    has_articles = any(is_article(line.text) for _index, line in reading.paragraphs() if not line.cells)
+    if list_name != name and (list_name or has_articles):
+        return False
+    header = first + start
+    numbered_rows = enumerate(table.rows[start:], header)
+    rows = {block: row for block, row in numbered_rows if any(row) and not is_signers(row_text(row))}
+    try:
+        document = full_form(rules_in_rows(rows, item.schema, item.parts), item.schema, item.parts)
+    except TextProblem:
+        return False
+    columns = {field.name for field in item.parts[name].fields}
+    articles = document.value.get(name, ())
+    for index, cells in enumerate(articles):
+        known = {column: cell for column, cell in cells.items() if column in columns}
+        reading.add_row(document.line_of(name, index), name, known)
+    lost = [key for key in document.value if key != name]
+    lost += (column for cells in articles for column in cells if column not in columns)
+    reading.note_header(header, list(dict.fromkeys(lost)))
+    return True

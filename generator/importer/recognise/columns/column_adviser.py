@@ -10,7 +10,6 @@ from dataclasses import dataclass
 
 from generator.check.contradictions import NOTE
 from generator.core.language import _
-from generator.importer.dispositions.hidden_columns import ask_about_hidden_columns
 from generator.importer.recognise.columns.area_units import read_areas
 from generator.importer.recognise.columns.dropped_columns import check_dropped_columns
 from generator.importer.recognise.columns.guessed_columns import (
@@ -37,6 +36,8 @@ from generator.read.grids.columns.amount_parts import leave_parts_of_amount
 from generator.read.grids.columns.column_plan import BlockDraft, ColumnPlan
 from generator.read.grids.columns.heading_hints import names_money
 from generator.read.grids.columns.supplements import add_paid_supplement, may_be_part
+
+_HIDDEN_TOPIC = "隐藏的列"
 
 
 @dataclass(slots=True)
@@ -86,7 +87,7 @@ class ColumnAdviser:
                 if draft.is_of_payments:
                     report_remarks(draft, label)
         compare_sums_in_words(draft)
-        ask_about_hidden_columns(draft)
+        _ask_about_hidden_columns(draft)
         return villages
 
     def constants(self, plan: ColumnPlan) -> Mapping[str, str]:
@@ -101,3 +102,21 @@ def _leave_batch_columns(draft: BlockDraft, batches: RowBatches) -> None:
             draft.leave(label, _("used to sort the rows into months and batches"))
         elif label.column == batches.persons_column:
             draft.leave(label, _("used only in the welfare lists"))
+
+
+def _ask_about_hidden_columns(draft: BlockDraft) -> None:
+    """Ask about each hidden column that would be published, and save the answer.
+
+    A saved mapping is not an answer, because the column may have been visible when it was mapped.
+    """
+    memory = draft.answers.rows.remembered
+    fields = {column.index: column.field for column in draft.columns if not is_serial(column.field)}
+    for label in draft.labels:
+        field = fields.get(label.column)
+        if field is None or label.column not in draft.grid.hidden_columns or not draft.cells.texts(label):
+            continue
+        if draft.is_just_mapped(label):
+            if memory is not None:
+                memory.learn(_HIDDEN_TOPIC, label.text, field.name)
+        elif memory is None or memory.answer(_HIDDEN_TOPIC, label.text) != field.name:
+            draft.say("sheet-hidden-columns", label, field.name, column=field.name)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import pairwise
+from itertools import groupby, pairwise
 from typing import Any, NamedTuple
 
 from generator.core.config.strict_yaml.yaml_document import read_yaml
@@ -27,7 +27,6 @@ from generator.read.documents.prose.labelled_values import (
 )
 from generator.read.documents.prose.legacy_anchors import released_positions, with_markup_as_text
 from generator.read.documents.prose.markdown_lines import markdown_lines, without_comments
-from generator.read.documents.prose.pasted_tables import with_piped_tables
 from generator.read.documents.prose.rules_dates import (
     is_date_line,
     latest_amendment,
@@ -36,7 +35,7 @@ from generator.read.documents.prose.rules_dates import (
     take_dates_before,
 )
 from generator.read.documents.prose.wrapped_lines import join_wrapped
-from generator.read.formats.cells.article_numbers import BARE, CHAPTER, UNNUMBERED, style_of
+from generator.read.formats.cells.article_numbers import BARE, CHAPTER, UNNUMBERED, is_article, style_of
 from generator.read.formats.cells.damaged_text import without_unseen
 from generator.read.formats.cells.normalise_label import without_brackets
 from generator.read.formats.office.text_blocks import Paragraph
@@ -45,13 +44,17 @@ _FRONT_MATTER = re.compile(r"(?s)(---\n.*?\n)---(?:\n|$)")
 # Dates are looked for in this many characters. No valid preamble and last article are longer together.
 _MOST_DATING = 10_000
 _MOST_CLOSING_PASSAGES = 4
+# A single tab usually follows a label or indents a line.
+_FEWEST_COLUMNS = 3
+# Short rows are padded, so an unlimited width would multiply the size of the text.
+_MOST_COLUMNS = 20
 
 
 def rules_document(
     text: str, head: TableSchema, parts: Mapping[str, TableSchema], *, is_markdown: bool
 ) -> YamlText:
     """Convert village rules from prose to a document. Every line ends up in a field or in an article."""
-    text = "\n".join(without_unseen(line.expandtabs(4)) for line in with_piped_tables(text.splitlines()))
+    text = "\n".join(without_unseen(line.expandtabs(4)) for line in _with_piped_tables(text.splitlines()))
     if marker := _conflict_line(text):
         return YamlText(None, {}, (YamlProblem("row-unmerged", marker),))
     document, text = _split_front_matter(text)
@@ -248,3 +251,35 @@ def _frame(lines: Lines, head: TableSchema, written: Mapping[str, Any]) -> tuple
         head_values[ISSUER] = " ".join(line.text for number, line in body if number in signed.signers)
         body = [numbered_line for numbered_line in body if numbered_line[0] not in signed.signers]
     return head_values, body
+
+
+def _with_piped_tables(lines: Sequence[str]) -> Iterator[str]:
+    """Yield ``lines``, with the rows of pasted tables in the form ``| a | b |``.
+
+    A table that was pasted from Word has tabs between its cells.
+
+    Lines above the first numbered article are unchanged, because the rules themselves may be in a table.
+    """
+    start = next((index for index, line in enumerate(lines) if is_article(line.strip())), len(lines))
+    yield from lines[:start]
+    for has_cells, group in groupby(lines[start:], key=_may_be_row):
+        run = list(group)
+        rows = [line.rstrip().split("\t") for line in run]
+        if not has_cells or not _is_table(rows):
+            yield from run
+            continue
+        for row in rows:
+            padding = [""] * (len(rows[0]) - len(row))
+            yield f"| {' | '.join(row + padding)} |"
+
+
+def _may_be_row(line: str) -> bool:
+    has_cells = "\t" in line.lstrip() and "|" not in line
+    return has_cells and not is_article(line.strip())
+
+
+def _is_table(rows: Sequence[Sequence[str]]) -> bool:
+    """Return whether the first row is a complete header that is wide enough for the rows below it."""
+    header, *body = rows
+    is_header = _FEWEST_COLUMNS <= len(header) <= _MOST_COLUMNS and all(header)
+    return is_header and bool(body) and all(len(row) <= len(header) for row in body)

@@ -13,10 +13,10 @@ from generator.core.language import _
 from generator.core.values.item import TableSchema
 from generator.core.values.period import Period
 from generator.read.formats.cells.grid import Cell
+from generator.read.formats.cells.row_words import Role
 from generator.read.grids.cell_findings import CellFinding, FindingFactory
 from generator.read.grids.columns.column_plan import ColumnPlan
 from generator.read.grids.heading.header_rows import BY_CAPTION
-from generator.read.grids.layouts.late_openings import late_openings
 from generator.read.grids.layouts.sheet_openings import put_sheet_openings_first
 from generator.read.grids.row_data.book_balances import fill_balances
 from generator.read.grids.row_data.row_records import Record, TableRows
@@ -60,7 +60,7 @@ def put_in_order(
     names = account_columns(schema)
     accounts = {tuple(map(record.cells.get, names)) for record in records if not record.is_opening}
     if not (openings and _parts_months(openings[0], records, day)):
-        reading.findings += late_openings(reading, schema, reporter)
+        reading.findings += _late_openings(reading, schema, reporter)
     if openings and len(accounts) == 1 and _parts_months(openings[0], records, day):
         _derive_earlier_balances(reading, openings[0], schema=schema, day=day)
     elif moves_rows and len(openings) == 1 and len(accounts) == 1:
@@ -209,3 +209,41 @@ def _fill_days(reading: TableRows, day: str, reporter: FindingFactory) -> None:
     if filled:
         message_args = {"column": day, "count": filled}
         reading.findings.append(reporter.finding("sheet-group-continued", None, under=day, **message_args))
+
+
+def _late_openings(rows: TableRows, schema: TableSchema, reporter: FindingFactory) -> Iterator[CellFinding]:
+    """Yield an error for each opening balance that is dated after other entries of its book.
+
+    The balance may or may not include those earlier entries. For example, a balance brought forward is dated
+    15 March, but its book has an entry of 3 March.
+
+    Any other balance of the book settles that by arithmetic, so the clerk is not asked then.
+    """
+    day = schema.name_of("date") or ""
+    first_day = min(filter(None, (record.cells[day] for record in rows.records)), default="")
+    for opening in (record for record in rows.records if record.is_opening and record.cells[day] > first_day):
+        earlier = [record for record in rows.records if "" < record.cells[day] < opening.cells[day]]
+        earlier = [record for record in earlier if _is_of_book(record, opening, schema)]
+        if opening.cells[day].endswith("-01"):
+            # An entry of the month before may be booked late, below the month's opening balance.
+            earlier = [record for record in earlier if record.row < opening.row]
+        if not earlier:
+            continue
+        others = [
+            record
+            for record in rows.records
+            if record is not opening and _is_of_book(record, opening, schema)
+        ]
+        if not _has_other_balance(others, rows):
+            first = min(record.cells[day] for record in earlier)
+            yield reporter.finding("sheet-opening-late", opening.row, day=opening.cells[day], first=first)
+
+
+def _is_of_book(record: Record, opening: Record, schema: TableSchema) -> bool:
+    return all(opening.cells[name] in ("", record.cells[name]) for name in account_columns(schema))
+
+
+def _has_other_balance(records: Sequence[Record], rows: TableRows) -> bool:
+    if any(record.has_balance for record in records):
+        return True
+    return any(claim.role in (Role.CLOSING, Role.BALANCE) for claim in rows.claims)

@@ -3,21 +3,25 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterator, Sequence
 
-from flask import Blueprint, Response, jsonify, request
+from flask import Blueprint, Response, jsonify, render_template, request
 
 from generator.core.language import _
+from generator.core.values.finding import SetupError
 from generator.core.values.period import Period
+from generator.desk.pages.board.poster_download import poster_download
 from generator.desk.pages.township.handouts.message_archive import (
     handout_messages,
     message_archive,
     picture_name,
 )
 from generator.desk.pages.township.handouts.month_handouts import Handout, month_handouts
-from generator.desk.pages.township.handouts.poster_stack import poster_stack
-from generator.desk.web.app_context import current_context
+from generator.desk.web.app_context import AppContext, current_context
 from generator.desk.web.file_responses import download
 from generator.desk.web.form_input import BadFormError
+from generator.privacy.scan.privacy_gate import PrivacyGate
+from generator.publish.builder.posters.render_posters import Posters, posters_of
 
 handouts = Blueprint("handouts", __name__)
 
@@ -26,7 +30,7 @@ handouts = Blueprint("handouts", __name__)
 def posters() -> Response:
     """Return one PDF with all posters."""
     title = _("Posters for {month}").format(month=_requested_month().title)
-    return poster_stack(current_context(), _requested_handouts(), title)
+    return _poster_stack(current_context(), _requested_handouts(), title)
 
 
 @handouts.get("/handouts/messages")
@@ -75,3 +79,35 @@ def _requested_handouts() -> list[Handout]:
     if not handouts:
         raise BadFormError(_("This month has no tables to post or share yet."))
     return handouts
+
+
+def _poster_stack(context: AppContext, handouts: Sequence[Handout], title: str) -> Response:
+    """Return all posters, ordered by village. A note takes the place of one that may not be printed."""
+    return poster_download(list(_sheets(context, handouts)), title)
+
+
+def _sheets(context: AppContext, handouts: Sequence[Handout]) -> Iterator[str]:
+    snapshot = context.whole_county()
+    guard = PrivacyGate(snapshot.config, snapshot.county.townships, context.day(snapshot))
+    villages = {handout.village.folder: handout.village for handout in handouts}
+    for posters in posters_of(map(context.page_data, villages.values()), context.root, guard):
+        for handout in handouts:
+            if handout.village.folder == posters.village_data.village.folder:
+                yield _sheet(posters, handout)
+
+
+def _sheet(posters: Posters, handout: Handout) -> str:
+    resource = handout.resource_in(posters.village_data)
+    if resource is None or posters.leaks:
+        return _note(
+            handout,
+            _("This cannot be printed now: it has no table, or the village's records hold personal data."),
+        )
+    try:
+        return posters.html_of(resource)
+    except SetupError as refusal:
+        return _note(handout, str(refusal))
+
+
+def _note(handout: Handout, problem: str) -> str:
+    return render_template("poster_missing.html.j2", title=handout.title, problem=problem)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
-from generator.desk.submissions.writer import Writer
+from generator.desk.service.workspace import Writer
 
 
 def test_the_writes_of_many_threads_run_in_one_even_when_they_nest():
