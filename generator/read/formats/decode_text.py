@@ -14,7 +14,7 @@ import codecs
 from contextlib import suppress
 
 from generator.core.system.lazy_regex import lazy_regex
-from generator.read.formats.stored.earlier_readings import earlier_readings, published_reading
+from generator.read.formats.legacy_readings import earlier_readings, published_reading
 from generator.read.formats.text_encodings import (
     CODE_PAGES,
     UTF_8,

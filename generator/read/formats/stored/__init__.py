@@ -1,1 +1,0 @@
-"""How earlier releases decoded the files that they published."""
