@@ -16,7 +16,6 @@ from generator.core.language.findings.privacy_findings import (
     is_in_picture,
 )
 from generator.privacy.leaks import COMMIT_MESSAGE, FILENAME, PARTY_COLUMN, PERSON_LIST, UNREAD_FILE, Leak
-from generator.read.folders.stored_files import record_stem
 
 
 def advice_for(leak: Leak) -> str:
@@ -43,6 +42,9 @@ def _with_command(advice: str, path: PurePosixPath) -> str:
     """Return ``advice`` with the whole command that imports the file at ``path``, if the advice has one."""
     if "{file}" not in advice and "{command}" not in advice:
         return advice
+    # Every commit loads this module, and only a refused file needs the readers.
+    from generator.read.folders.stored_files import record_stem
+
     words = ["cunwu", "import", f"../{path.name}", "--village", path.parent.parent.name]
     words += ["--item", item_of_folder(path.parent.name)]
     advice = advice.format(file=shlex.quote(str(path)), command=shlex.join(words))

@@ -436,7 +436,6 @@ def _check_staged(
     if not villages and not county.findings:
         return [], [], None
     # The checks are slow to import, and a commit of the log or the settings does not need them.
-    from generator.check.reports.record_forms import with_record_forms
     from generator.check.reports.source_lines import SourceLines
     from generator.check.reports.staged_check import check_staged, passes_privacy_scan
     from generator.commands.county.staged_readings import staged_readings
@@ -454,7 +453,11 @@ def _check_staged(
     staged = check_staged(top, paths, config, county, villages[:_STAGED_VILLAGES], day)
     is_clean = bool(villages) and (is_scanned or passes_privacy_scan(top, config, day))
     readings = staged_readings(paths, staged, config) if is_clean else []
-    errors = with_record_forms(staged.errors, config)
+    errors = list(staged.errors)
+    if errors:
+        from generator.check.reports.record_forms import with_record_forms
+
+        errors = list(with_record_forms(errors, config))
     return list(map(masked, errors)), readings, SourceLines(config, read_staged)
 
 

@@ -11,10 +11,9 @@ import os
 import re
 from collections.abc import Container
 from functools import cache
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 
 from generator import SHIPPED_FOLDER
-from generator.core.config.schema_files import item_name
 
 _SCHEMAS = SHIPPED_FOLDER / "schemas"
 # Every commit waits for these names, and searching the schemas is much faster than parsing them.
@@ -22,6 +21,11 @@ _NAMES = r"(?m)^title: (\S+)|^  folders: \[([^]]*)\]"
 # The custom items of the current county. Each command, call of the API and configuration selects them,
 # because most code that interprets a path has no county at hand.
 _selected: frozenset[str] = frozenset()
+
+
+def item_name(path: str) -> str:
+    """Return the item that a schema file describes: "water" for water--2028.yaml or water.schema.json."""
+    return PurePosixPath(path).stem.removesuffix(".schema").partition("--")[0]
 
 
 def custom_items_in(root: Path | None) -> frozenset[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Callable, Container, Iterable, Mapping
 from functools import partial
-from pathlib import Path, PurePosixPath
+from pathlib import Path
 
 from generator.core.config.rule_files import RuleFiles
 from generator.core.system.clutter import is_clutter
@@ -15,11 +15,6 @@ from generator.core.values.shown_records import aspect_digest
 SCHEMA_FOLDERS = ("schemas", "schemas/vocabulary")
 # The digest of a county that has only built-in schemas.
 _NO_FILES = "none"
-
-
-def item_name(path: str) -> str:
-    """Return the item that a schema file describes: "water" for water--2028.yaml or water.schema.json."""
-    return PurePosixPath(path).stem.removesuffix(".schema").partition("--")[0]
 
 
 def is_schema(path: str, neighbours: Container[str], read: Callable[[], bytes]) -> bool:

@@ -28,7 +28,6 @@ from generator.core.values.size_limits import (
 from generator.core.values.table import NO_TITLES, Table, TableTitles
 from generator.core.values.village import Village
 from generator.read.documents.document_keys import KeyedRow, main_list
-from generator.read.documents.formatted_articles import with_formatting
 from generator.read.folders.stored_files import format_of
 from generator.read.tables.csv_file import decode_csv
 from generator.read.tables.row_doubts import PUNCTUATION, as_note, limit_notes
@@ -265,6 +264,9 @@ def _read_tables(
     schemas = {name: reader.schema for name, reader in parts.items()}
     main = main_list(schemas)
     if main and schemas[main].is_rule_book and format_of(file) not in ("md", "txt"):
+        # Every commit loads this module, and only village rules have articles.
+        from generator.read.documents.formatted_articles import with_formatting
+
         document = with_formatting(document, head.schema, main, schemas[main])
     record = document.value
     titles = NO_TITLES

@@ -9,8 +9,6 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
-from generator.compare.changes.rows.redaction import with_texts
-from generator.compare.corrections.correction_kinds import Correction
 from generator.core.language.narrow_marks import with_narrow_marks
 from generator.core.values.entry_mark import REMARKS, has_mark, without_mark
 from generator.core.values.resource import Resource
@@ -27,17 +25,6 @@ def shown_resource(resource: Resource) -> Resource:
     # A table that has ``written`` cells is downloaded as it is shown, and not as its file has it.
     shown = replace(_reworded(table, REMARKS, without_mark), written=table.written or table.texts)
     return replace(resource, table=shown, digested=resource.digested or resource)
-
-
-def shown_correction(correction: Correction) -> Correction:
-    """Return a correction that quotes its record in the words that readers see."""
-    item = correction.subject.item
-    reword = with_narrow_marks if item and item.is_document else without_mark
-    changes = with_texts(correction.changes, reword)
-    if changes == correction.changes:
-        # The audit site finds a correction's row on the public page by the identity of its changes.
-        changes = correction.changes
-    return replace(correction, changes=changes, gone=with_texts(correction.gone, reword))
 
 
 def _shown_document(resource: Resource) -> Resource:

@@ -19,7 +19,7 @@ from generator.check.bank_marks.standing_marks import Reconciled, reconciled_pag
 from generator.check.calendar.obligations import Obligation, first_owed_day
 from generator.check.check_village import CheckedVillage
 from generator.check.cross_checks.village_books import Books
-from generator.compare.changes.rows.redaction import without_names
+from generator.compare.changes.rows.redaction import with_texts, without_names
 from generator.compare.corrections.correction_kinds import (
     NO_CORRECTIONS,
     Correction,
@@ -39,7 +39,9 @@ from generator.compare.versions.unfinished_tables import unfinished_tables
 from generator.core.config.county_config import CountyConfig
 from generator.core.git.queries import NO_VERSIONS, LastCommits
 from generator.core.language import stored_word, translate_message, translate_term
+from generator.core.language.narrow_marks import with_narrow_marks
 from generator.core.language.translate import current_language
+from generator.core.values.entry_mark import without_mark
 from generator.core.values.item import CADENCES, DisclosureItem
 from generator.core.values.period import Period
 from generator.core.values.receipt import Stored
@@ -59,7 +61,6 @@ from generator.render.data.lookups.thing_finder import ThingId, Things
 from generator.render.data.mask_records import masked_village
 from generator.render.data.money_sums import MoneySums
 from generator.render.data.public_table import Totals, public_table, totals_of_closed
-from generator.render.data.shown_words import shown_correction
 from generator.subjects.subsidies.batch import scheme_key
 from generator.subjects.subsidies.scheme import Scheme, schemes_of
 
@@ -368,7 +369,18 @@ def corrections_for_readers(
     # The unmasked entries still have the names that were removed, and the register adds further rows.
     names = names_removed_by((*corrections.entries, *combined.entries))
     public = without_removed_names(entries, names, package)
-    return replace(combined, entries=tuple(map(shown_correction, public)), for_auditors=tuple(entries))
+    return replace(combined, entries=tuple(map(_shown_correction, public)), for_auditors=tuple(entries))
+
+
+def _shown_correction(correction: Correction) -> Correction:
+    """Return a correction that quotes its record in the words that readers see."""
+    item = correction.subject.item
+    reword = with_narrow_marks if item and item.is_document else without_mark
+    changes = with_texts(correction.changes, reword)
+    if changes == correction.changes:
+        # The audit site finds a correction's row on the public page by the identity of its changes.
+        changes = correction.changes
+    return replace(correction, changes=changes, gone=with_texts(correction.gone, reword))
 
 
 def _without_names(correction: Correction) -> Correction:

@@ -44,8 +44,9 @@ from generator.core.config.catalogue.unknown_keys import close_leniently
 from generator.core.config.catalogue.vocabulary_file import Vocabulary, read_vocabulary, with_vocabulary
 from generator.core.config.config_reader import Section, section_of
 from generator.core.config.engine_version import LOCK
+from generator.core.config.folder_names import item_name
 from generator.core.config.rule_files import RuleFiles
-from generator.core.config.schema_files import item_name, own_schemas, schema_names, schemas_digest
+from generator.core.config.schema_files import own_schemas, schema_names, schemas_digest
 from generator.core.language import _
 from generator.core.values.english_names import english_word
 from generator.core.values.finding import SetupError

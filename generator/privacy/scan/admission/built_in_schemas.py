@@ -13,8 +13,9 @@ from functools import partial
 from generator import SHIPPED_FOLDER
 from generator.core.config.config_reader import read_yaml_cached
 from generator.core.config.engine_version import LOCK
+from generator.core.config.folder_names import item_name
 from generator.core.config.rule_files import lock_allows_built_in
-from generator.core.config.schema_files import is_schema, item_name
+from generator.core.config.schema_files import is_schema
 from generator.core.config.vocabulary import mapping_at
 from generator.privacy.county_context import SETTINGS
 

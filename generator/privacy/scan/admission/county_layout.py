@@ -9,9 +9,9 @@ from functools import cache, cached_property, partial
 from typing import NamedTuple
 
 from generator.core.config.engine_version import LOCK
-from generator.core.config.folder_names import item_of_folder
+from generator.core.config.folder_names import item_name, item_of_folder
 from generator.core.config.permissions import BANK_MARKS
-from generator.core.config.schema_files import is_schema, item_name
+from generator.core.config.schema_files import is_schema
 from generator.core.config.vocabulary import VOCABULARY_PATH
 from generator.core.system.clutter import is_clutter
 from generator.core.system.lazy_regex import lazy_regex
