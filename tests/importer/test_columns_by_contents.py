@@ -8,6 +8,7 @@ from generator.core.values.column_mapping import ColumnMapping
 from tests.support.importer.columns import ASSETS, LAND, LIST, column, imported, rows_of, stops
 from tests.support.importer.making import text, xlsx
 from tests.support.importer.outcomes import put, reported_codes
+from tests.support.importer.sheets import LEDGER
 
 
 @pytest.mark.parametrize(
@@ -203,3 +204,52 @@ def test_a_state_that_the_clerk_leaves_out_is_still_reported():
 
     assert stops(report) == []
     assert "sheet-state-passed" in reported_codes(report)
+
+
+@pytest.mark.parametrize("parts", ["Q3金额,Q4金额", "已发金额,待发金额", "耕地补贴,高龄津贴"])
+def test_a_total_that_includes_another_payment_is_not_the_list_s_amount(parts: str):
+    report = imported(LAND, f"姓名,{parts},合计;田某甲,500,50,550;李某乙,300,30,330")
+
+    assert "B2:sheet-heading-unknown" in stops(report)
+
+
+@pytest.mark.parametrize(
+    ("headings", "answer", "asked"),
+    [
+        ("生活补贴,护理费", "生活补贴", "C2:sheet-column-matters"),
+        ("实发金额,另发护理费", "实发金额", "C2:sheet-column-matters"),
+        ("补贴金额,补发", "补发", "B2:sheet-heading-twice"),
+    ],
+)
+def test_an_answer_for_one_column_of_money_does_not_drop_the_other(headings: str, answer: str, asked: str):
+    report = imported(LIST, f"姓名,{headings};田某甲,500,50;李某乙,300,70", (), **{answer: "金额"})
+
+    assert stops(report) == [asked]
+
+
+def test_of_two_amounts_the_question_offers_the_one_that_was_paid():
+    report = imported(LIST, "姓名,实发金额,应发金额;田某甲,550,600;李某乙,330,330")
+
+    assert stops(report) == ["B2:sheet-heading-twice"]
+
+
+@pytest.mark.parametrize(
+    ("headings", "answers", "asked"),
+    [
+        ("办公费,保洁费", {}, ["D2:sheet-heading-unknown", "E2:sheet-heading-unknown"]),
+        ("支出,其他支出", {"其他支出": "支出"}, ["D2:sheet-heading-twice"]),
+    ],
+)
+def test_no_reading_is_offered_that_loses_a_column_of_expenses(
+    headings: str, answers: dict[str, str], asked: list[str]
+):
+    rows = "2026-10-05,鱼塘,600,,;2026-10-08,纸张,,80,;2026-10-12,十月份,,20,360"
+
+    assert stops(imported(LEDGER, f"日期,摘要,收入,{headings};{rows}", (), **answers)) == asked
+
+
+def test_an_area_in_an_unknown_unit_or_in_two_units_is_not_read_as_mu():
+    title = "石桥村村集体2026年资源登记簿"
+
+    assert stops(imported(title, "名称,类型,面积(ha);晒场,建设用地,2")) == ["C2:sheet-unit"]
+    assert stops(imported(title, "名称,类型,亩,分;晒场,建设用地,1,8", 亩="面积")) == ["D2:sheet-unit"]

@@ -116,16 +116,17 @@ def read_as_shown(
     reader = reader.with_partial_matches()
     table_and_findings = _read_leniently(decoded, file, reader, village, notes)
     if table_and_findings is None:
-        table_and_findings = _read_partial_matches(decoded, file, reader, village)
+        table_and_findings = _read_by_earlier_rules(decoded, file, reader, village, strict)
     return _at_own_lines(table_and_findings, decoded, file, reader) if table_and_findings else None
 
 
-def _read_partial_matches(
-    decoded: TableText, file: str, reader: TableReader, village: Village
+def _read_by_earlier_rules(
+    decoded: TableText, file: str, reader: TableReader, village: Village, strict: SavedTable
 ) -> tuple[Table, list[Finding]] | None:
-    """Return a table whose only errors were cells that match their pattern in part; None for any other."""
+    """Return a table whose only errors were partly matching cells or parts of an amount, else None."""
     table, findings = _read_text(decoded, file, reader, village)
-    if _has_error(findings) or all(finding.code != NOTE for finding in findings):
+    had_unknown_column = any(finding.code == "header-unknown" for finding in strict.findings)
+    if _has_error(findings) or not (had_unknown_column or any(finding.code == NOTE for finding in findings)):
         return None
     return table, findings
 

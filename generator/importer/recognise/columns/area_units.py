@@ -10,7 +10,7 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
 from generator.read.formats.cells.grid import text_cell
 from generator.read.formats.cells.normalise_label import normalise_label
-from generator.read.formats.cells.units import measure_in, unit_of_heading
+from generator.read.formats.cells.units import MEASURES, measure_in
 from generator.read.grids.columns.column_contents import figure_in
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.heading.header_rows import HeadingLabel
@@ -42,8 +42,11 @@ def read_areas(draft: BlockDraft) -> set[int]:
     row_units = _units_of_rows(draft)
     handled = set()
     for label, column in areas:
-        heading_unit = unit_of_heading(label.lower) or unit_of_heading(label.upper)
-        if heading_unit and heading_unit not in _AREA_UNITS:
+        _ask_about_smaller_unit(draft, label, column)
+        heading_unit = label.unit
+        # The glossary has translated the English units that it knows.
+        is_unknown_unit = bool(column.unit) and heading_unit.isascii() and heading_unit.isalpha()
+        if heading_unit and heading_unit not in _AREA_UNITS and not is_unknown_unit:
             continue
         default_units = stated or [column.unit or "亩"]
         if heading_unit:
@@ -51,6 +54,13 @@ def read_areas(draft: BlockDraft) -> set[int]:
         if _read_column(draft, label, column, default_units, row_units):
             handled.add(label.column)
     return handled
+
+
+def _ask_about_smaller_unit(draft: BlockDraft, label: HeadingLabel, column: Field) -> None:
+    """Ask about an area that is split into two columns with a unit each, such as 亩 and 分 (0.1 亩)."""
+    beside = next((other for other in draft.unplaced if other.column == label.column + 1), None)
+    if beside and label.lower in _AREA_UNITS and beside.lower in MEASURES:
+        draft.ask("sheet-unit", beside, unit=beside.lower, column=column.name, expected=label.lower)
 
 
 def _canonical_unit(unit: str) -> str:

@@ -34,8 +34,7 @@ from generator.importer.recognise.row_batches import RowBatches
 from generator.read.formats.cells.header_names import is_serial
 from generator.read.grids.columns.amount_parts import leave_parts_of_amount
 from generator.read.grids.columns.column_plan import BlockDraft, ColumnPlan
-from generator.read.grids.columns.heading_hints import names_money
-from generator.read.grids.columns.supplements import add_paid_supplement, may_be_part
+from generator.read.grids.columns.supplements import add_paid_supplement
 
 _HIDDEN_TOPIC = "隐藏的列"
 
@@ -53,9 +52,7 @@ class ColumnAdviser:
             _leave_batch_columns(draft, self.batches)
         place_rates(draft)
         settle_rivals(draft)
-        # A total of the third and the fourth quarter is not what a list of one quarter paid.
-        if all(may_be_part(draft, label) for label in draft.unplaced if names_money(label)):
-            leave_parts_of_amount(draft)
+        leave_parts_of_amount(draft)
         take_monthly_sum(draft)
         take_guesses(draft)
         settle_worded_rates(draft)

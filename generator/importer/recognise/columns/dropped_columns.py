@@ -349,13 +349,17 @@ def _may_change_amount(
     cells = draft.cells
     if OWN_COST.search(label.text):
         return False
-    if PAID.search(amount.lower) or any(
-        located.finding.code == "sheet-heading-twice" for located in draft.plan.findings
-    ):
+    if any(located.finding.code == "sheet-heading-twice" for located in draft.plan.findings):
         return False
+    if PAID.search(amount.lower):
+        return label.column > amount.column and bool(ADDED.search(label.lower))
     is_change = any(words.search(label.lower) for words in (DEDUCTED, ADDED, PAID))
     if draft.vocabulary.is_confirmed(amount.upper, amount.lower):
-        return is_change and label.column > amount.column
+        if label.column < amount.column:
+            return False
+        # The clerk's answer about one column says nothing about the next, unless a sum ties the two.
+        if any(label in signs and len(signs) > 1 for signs in sums_to(amount, draft.labels, cells)):
+            return is_change
     factors = [
         cells.figures(heading)
         for heading in (draft.in_role("quantity"), draft.in_role("standard"))

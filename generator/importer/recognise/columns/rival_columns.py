@@ -23,7 +23,9 @@ from generator.read.formats.cells.normalise_label import without_brackets
 from generator.read.grids.columns.column_contents import is_product, take_turns
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.heading_hints import (
+    ADDED,
     OTHER_TIME,
+    PAID,
     counts_things,
     is_money_column,
 )
@@ -89,10 +91,14 @@ def _without_unchosen(
         if any(not draft.grid.rows[row][label.column].is_blank for row in draft.table.rows)
     ]
     kept = chosen or filled or [matches[0]]
+    # A second column of a ledger's expenses, or a list's back pay, adds to its rival and cannot replace it.
+    is_side = column in draft.vocabulary.sides.values()
+    if chosen and (is_side or (column.role == "amount" and ADDED.search(chosen[0].lower))):
+        kept = [label for label in matches if label in chosen or any(draft.cells.figures(label).values())]
     for label in matches:
         if label not in kept:
             draft.leave(
-                label, _replaced_reason(kept[0], column) if chosen else _("has a heading but no content")
+                label, _replaced_reason(chosen[0], column) if chosen else _("has a heading but no content")
             )
     return kept
 
@@ -112,10 +118,17 @@ def _keep(draft: BlockDraft, column: Field, winner: HeadingLabel, rivals: Sequen
 
 
 def _ask(draft: BlockDraft, column: Field, matches: Sequence[HeadingLabel]) -> None:
-    """Ask once, at the second column: to take it or to leave it out are both answers."""
+    """Ask once, at one column: to take it or to leave it out are both answers."""
     headings = join_list(f"{column_name(label.column)} {draft.heading(label)}" for label in matches)
-    _keep(draft, column, matches[0], matches[2:])
-    draft.ask("sheet-heading-twice", matches[1], column=column.name, headings=headings)
+    unanswered = [label for label in matches if not draft.vocabulary.is_confirmed(label.upper, label.lower)]
+    # The hint offers to take the column that is asked about, so prefer the one that says what was paid.
+    paid = [label for label in unanswered if PAID.search(label.lower)]
+    asked = (paid or unanswered[1:] or unanswered or matches[1:])[0]
+    others = [label for label in matches if label != asked]
+    _keep(draft, column, others[0], others)
+    is_money = column.role in ("income", "expense", "amount")
+    first_hint = _("If these columns must be added up, put their sum in one column") if is_money else ""
+    draft.ask("sheet-heading-twice", asked, column=column.name, headings=headings, first_hint=first_hint)
 
 
 def _choose_number_column(draft: BlockDraft, column: Field, matches: list[HeadingLabel]) -> None:

@@ -15,6 +15,9 @@ from generator.read.grids.columns.heading_hints import (
     TOTAL,
     names_money,
 )
+from generator.read.grids.columns.state_words import PROPOSED
+from generator.read.grids.columns.supplements import may_be_part
+from generator.read.grids.heading.header_rows import HeadingLabel
 
 
 def leave_parts_of_amount(draft: BlockDraft) -> None:
@@ -31,6 +34,8 @@ def leave_parts_of_amount(draft: BlockDraft) -> None:
     # A sum that includes a deduction or the household's own share is not what the household received.
     if any(words.search(label.text) for label in parts for words in (DEDUCTED, OTHER_TIME, OWN_COST, PAID)):
         return
+    if not draft.answers.is_published and any(_is_other_payment(draft, label) for label in parts):
+        return
     stated = draft.cells.figures(total)
     columns = [draft.cells.figures(label) for label in parts]
     if any(
@@ -41,3 +46,12 @@ def leave_parts_of_amount(draft: BlockDraft) -> None:
         draft.take(total, schema.field_named(amount))
     for label in parts:
         draft.leave(label, _("The figure of one part only, while the amount is the sum of several"))
+
+
+def _is_other_payment(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a column's money is still to be paid, or belongs to another period or scheme."""
+    item = draft.answers.item
+    schemes = [name for name in item.schemes.values() if name in label.text] if item else []
+    if schemes and not any(name in title for name in schemes for title in draft.above):
+        return True
+    return bool(PROPOSED.search(label.text)) or not may_be_part(draft, label)

@@ -14,6 +14,7 @@ from functools import cached_property
 from typing import Any
 
 from generator.core.language import _, translate_message
+from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
 from generator.core.values.surnames import SURNAMES
 from generator.read.formats.cells.grid import Cell, Grid, column_name
@@ -28,6 +29,8 @@ from generator.read.grids.columns.column_contents import ColumnCells
 from generator.read.grids.columns.listed_columns import listed_columns
 from generator.read.grids.heading.header_rows import HeadingLabel, MappedColumn, TableBlock
 from generator.read.grids.heading.split_tables import SheetTable
+
+_QUARTER = lazy_regex("(?<![A-Za-z0-9])[Qq]([1-4])(?![0-9])")
 
 
 @dataclass(slots=True)
@@ -216,7 +219,9 @@ class BlockDraft:
         if self.span is None:
             return False
         first, last = self.span
-        named = times_of([find_dates(label.text)], None, first.year).fitting
+        # A bare Q3 was not read as a quarter when earlier versions published a file.
+        words = label.text if self.answers.is_published else _QUARTER.sub(r"第\1季度", label.text)
+        named = times_of([find_dates(words)], None, first.year).fitting
         return any(period.end < first or last < period.start for period in named)
 
     def report(self, code: str, row: int | None = None, column: int | None = None, /, **facts: Any) -> None:

@@ -61,6 +61,10 @@ def candidate_mappings(
     numbers = [column for column in free if column.kind in (ColumnKind.NUMBERS, ColumnKind.EMPTY)]
     numbers += [column for role in MONEY_ROLES if role not in known for column in named[role]]
     numbers += [column for column in public if answers.get(column.heading) == SINGLE_AMOUNT]
+    # An answer for one column of a side does not dispose of the column that is headed as that side.
+    headed = [column for column in public if _role(column, plain) in plain.sides]
+    undecided = [column for column in headed if column.heading not in answers]
+    numbers += [column for column in undecided if column not in (*numbers, *known.values())]
     numbers = _in_own_currency(numbers, schema)
     numbers.sort(key=lambda column: not vocabulary.is_amount(column.heading))
     # An empty column stays unanswered, because a later file may have amounts in it.

@@ -7,6 +7,8 @@ from decimal import Decimal
 from itertools import combinations, permutations
 
 from generator.core.values.table import ZERO
+from generator.read.grids.columns.heading_hints import counts_things
+from generator.read.grids.heading.header_rows import HeadingLabel
 from generator.read.grids.proposals.column_kinds import ColumnKind, FilledColumn
 
 # The column of each role. "amount" is a single column whose direction the sheet shows row by row.
@@ -23,6 +25,30 @@ def money_choices(free: Sequence[FilledColumn], known: Roles) -> list[Roles]:
     free = sorted(free, key=lambda column: not column.figures)[:_MOST_COLUMNS]
     if explaining := _best_for_balances(free, known):
         return explaining
+    return [roles for roles in _unproved_choices(free, known) if not _loses_money(roles, free)]
+
+
+def _loses_money(roles: Roles, free: Sequence[FilledColumn]) -> bool:
+    """Return whether a choice leaves out entries, as in a ledger with a column for each category.
+
+    A column that is left out may be a part of the amounts, and so never larger. It may also be a balance or a
+    quantity, which every entry has.
+    """
+    amounts = [column for role, column in roles.items() if role != "balance"]
+    entries = {row for column in amounts for row in _filled_rows(column)}
+    for column in free:
+        if column in roles.values() or column.holds_references or entries <= _filled_rows(column):
+            continue
+        if counts_things(HeadingLabel(0, "", column.heading)):
+            continue
+        for row, figure in column.figures.items():
+            if abs(figure) > sum(abs(amount.figures.get(row, ZERO)) for amount in amounts):
+                return True
+    return False
+
+
+def _unproved_choices(free: Sequence[FilledColumn], known: Roles) -> list[Roles]:
+    """Return every choice that is possible where no balance decides."""
     balance = ("balance",) if "balance" in known else ()
     pairs = [
         assignment
