@@ -62,7 +62,7 @@ def logged(county: HookedServer, below: str) -> dict[str, str]:
 MISTAKES = {
     "key of the village": lambda county: county.append(OWN, 'household: "386"\n'),
     "slug of the neighbour": lambda county: county.edit(OWN, "slug: qingshi", "slug: zhuyuan"),
-    "name of the file": lambda county: county.git("mv", AUGUST, AUGUST.replace("2026-08", "八月")),
+    "name of the file": lambda county: county.git("mv", AUGUST, AUGUST.replace("2026-08", "2026-80")),
 }
 
 

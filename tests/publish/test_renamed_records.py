@@ -53,6 +53,15 @@ def test_renaming_is_no_correction_and_loses_no_history(county: ShownCounty):
     county.run("reproduce", "HEAD", county.www / "current")
 
 
+def test_a_ledger_stays_online_under_a_name_without_a_year(county: ShownCounty):
+    county.git("mv", AUGUST, AUGUST.replace("2026-08", f"八月 {WORDS}"))
+    county.publish()
+
+    assert "维修水渠" in county.served("finance/2026-08/index.html")
+    assert county.correction_summaries() == []
+    assert_proved(county)
+
+
 def test_an_error_under_a_new_name_leaves_the_published_version(county: ShownCounty):
     county.git("mv", AUGUST, FREE)
     county.edit(FREE, "1000.00", "1OOO")
@@ -76,11 +85,12 @@ def test_an_import_corrects_the_file_under_its_own_name(county: ShownCounty, tmp
 def advised(county: ShownCounty, file: str) -> str:
     findings = json.loads(cunwu("check", "--format", "json", cwd=county.root).stdout)
     (hint,) = (finding["hint"] for finding in findings if finding["file"] == file)
-    return str(hint).partition("：")[2]
+    # The item's form may follow the command, on lines of its own.
+    return str(hint).splitlines()[0].partition("：")[2]
 
 
-def test_the_command_for_a_name_without_a_period_works(county: ShownCounty):
-    file = f"{VILLAGE}/finance/收支 (新).csv"
+def test_the_command_for_a_name_with_a_mistyped_period_works(county: ShownCounty):
+    file = f"{VILLAGE}/finance/2026-80 收支 (新).csv"
     (county.root / AUGUST).rename(county.root / file)
 
     subprocess.run(["sh", "-c", advised(county, file)], cwd=county.root, check=True)
@@ -89,7 +99,7 @@ def test_the_command_for_a_name_without_a_period_works(county: ShownCounty):
 
 
 def test_the_commit_hook_gives_the_command_for_the_real_file(county: ShownCounty):
-    county.git("mv", AUGUST, file := f"{VILLAGE}/finance/收支.csv")
+    county.git("mv", AUGUST, file := f"{VILLAGE}/finance/2026-80.csv")
 
     done = cunwu("check", "--staged", cwd=county.root)
 

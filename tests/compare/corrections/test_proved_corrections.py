@@ -188,13 +188,16 @@ def test_a_deleted_record_keeps_the_day_of_its_first_publication(county: Audited
     assert county.report("file", "published", part="new") == [(SEPTEMBER, "2026-10-02")]
 
 
-def test_a_file_that_gets_a_wrong_name_keeps_its_corrections(county: Audited):
+@pytest.mark.parametrize(
+    ("name", "withdrawals"), [("2026-90", [("308.00", "", "")]), ("九月", [])], ids=["wrong", "free"]
+)
+def test_a_file_that_gets_another_name_keeps_its_corrections(county: Audited, name: str, withdrawals):
     county.put(*RIGHT)
     county.step("2026-10-10", EXPLAINED)
-    county.records.git("mv", SEPTEMBER, SEPTEMBER.replace("2026-09", "九月"))
+    county.records.git("mv", SEPTEMBER, SEPTEMBER.replace("2026-09", name))
     county.records.commit("2026-10-11")
 
-    assert county.reasons() == [("308.00", "", ""), ("72.00", "抄错了", "监委会")]
+    assert county.reasons() == [*withdrawals, ("72.00", "抄错了", "监委会")]
 
 
 def test_a_changed_first_opening_is_counted_once_however_many_months_carry_it(county: Audited):

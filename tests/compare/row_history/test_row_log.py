@@ -193,7 +193,7 @@ def test_a_row_keeps_its_history_when_its_month_is_split(county: Logged):
     ):
         for stem, rows in files.items():
             county.county.put(f"finance/{stem}.csv", head + rows)
-        county.records.commit(f"2026-11-0{day}")
+        county.records.commit(f"2026-10-1{day}")
 
     log = county.log("柳河村")
 
@@ -201,8 +201,8 @@ def test_a_row_keeps_its_history_when_its_month_is_split(county: Logged):
     assert (Path(row["file"]).stem, row["row"], row["is_deleted"]) == ("2026-10--cash", "002", False)
     assert [version["cells"]["支出"][1] for version in row["versions"]] == ["96.00", "69.00", "60.00"]
     assert [(change["day"], change["amount"]) for change in log.changes] == [
-        ("2026-11-02", "27.00"),
-        ("2026-11-04", "9.00"),
+        ("2026-10-12", "27.00"),
+        ("2026-10-14", "9.00"),
     ]
 
 
