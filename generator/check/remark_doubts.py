@@ -89,9 +89,8 @@ def contradicts_row(
         return False
     text = _THOUSANDS_COMMA.sub("", normalise_label(remark))
     amount = stated.get(schema.name_of("amount") or "")
-    income, expense = schema.name_of("income"), schema.name_of("expense")
-    if income and expense:
-        return _has_other_entry(text, stated, stated.get(income) or stated.get(expense))
+    if schema.name_of("income") and schema.name_of("expense"):
+        return _has_other_entry(text, stated)
     if _POINTS_AT_OTHER_COUNT.search(text):
         return True
     if schema.name_of("person") and amount:
@@ -103,14 +102,15 @@ def contradicts_row(
     return closing in stated and _has_other_debt(text, stated)
 
 
-def _has_other_entry(text: str, figures: Mapping[str, Decimal], amount: Decimal | None) -> bool:
-    """Return whether a ledger's remark gives another sum in place of the ``amount`` of its entry."""
-    sums = _sums_in(text)
-    if not sums or _RATE.search(text) or not sums.isdisjoint(figures.values()):
+def _has_other_entry(text: str, figures: Mapping[str, Decimal]) -> bool:
+    """Return whether a ledger's remark calls another sum the actual one.
+
+    Honest remarks give other sums too, such as a contract's price or what is still owed.
+    """
+    if _ACTUAL not in text or _RATE.search(text):
         return False
-    # An entry is often part of a larger sum, such as a contract's price, unless that sum is called actual.
-    is_part = amount is not None and max(sums) > amount and _ACTUAL not in text
-    return not is_part
+    sums = _sums_in(text)
+    return bool(sums) and sums.isdisjoint(figures.values())
 
 
 def _sums_in(text: str) -> set[Decimal]:

@@ -25,7 +25,8 @@ LEDGER = "日期,摘要,收入,支出,备注\n2026-09-01,上月结转,9000,,\n20
 @pytest.mark.parametrize(
     ("item", "column", "remark", "expected"),
     [
-        ("finance", "支出", "只给了200", True),
+        ("finance", "支出", "实付200", True),
+        ("finance", "收入", "冻害减产，缓交 840 元", False),
         ("finance", "支出", "实付3,000元", False),
         ("finance", "支出", "实付3500元", True),
         ("finance", "支出", "合同价 10000 元的三成", False),
