@@ -120,6 +120,9 @@ def _plain_field(field: Field, name: str, schema: TableSchema) -> _Json:
         constraints.pop("required", None)
     if "enum" in constraints:
         constraints["enum"] = _english_choices(field)
+    if "pattern" in constraints:
+        # A pattern may also allow Chinese punctuation, which an English file does not use.
+        constraints["pattern"] = "".join(filter(str.isascii, constraints["pattern"]))
     if constraints:
         plain["constraints"] = constraints
     return plain

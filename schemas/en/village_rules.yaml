@@ -25,5 +25,5 @@ fields:
 - name: former_article
   title: Former article
   type: string
-  constraints: {maxLength: 60, pattern: '[0-9][0-9、，,； ]*'}
+  constraints: {maxLength: 60, pattern: '[0-9][0-9, ]*'}
 - {name: status, title: Status, type: string}
