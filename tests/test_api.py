@@ -110,8 +110,12 @@ def test_a_table_has_the_findings_of_check_and_warns_where_rows_go_out_in_bulk(t
     assert caught[0].filename == __file__
     with pytest.warns(RecordsWarning, match="2026-02.csv 有错"):
         table.to_polars()
-    path.rename(path.with_name("二月.csv"))
-    with pytest.warns(RecordsWarning, match="没有读 .*二月.csv"):
+    path = path.rename(path.with_name("二月.csv"))
+    with pytest.warns(RecordsWarning, match="二月.csv 有错"):
+        list(open_county(root).tables("finance", village="xi"))
+    # A ledger that is named after a book needs its period in its name.
+    path.rename(path.with_name("现金.csv"))
+    with pytest.warns(RecordsWarning, match="没有读 .*现金.csv"):
         list(open_county(root).tables("finance", village="xi"))
 
 

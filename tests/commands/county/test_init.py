@@ -55,7 +55,9 @@ def test_a_new_county_is_a_repository_with_everything_committed_and_guarded(demo
         ).stdout.strip()
 
     assert git("status", "--porcelain") == ""
-    assert git("log", "--format=%cs", "--grep=更正原因").split() == ["2026-10-16", "2026-09-02", "2026-06-18"]
+    assert git("log", "--format=%cs", "--grep=更正原因").split() == ["2026-10-16", "2026-06-18"]
+    in_english = git("log", "--format=%cs", "--grep=Correction-Reason").split()
+    assert in_english == ["2026-10-19", "2026-10-19", "2026-10-18", "2026-10-17", "2026-09-02"]
     assert git("branch", "--show-current") == "main"
     assert (demo / ".git/hooks/pre-commit").exists()
     assert git("config", "diff.cunwu.command")

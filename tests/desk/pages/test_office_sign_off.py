@@ -48,7 +48,7 @@ def test_the_desk_takes_nothing_in_that_nobody_signed_off(village: DeskCounty, t
     township.repo.git("push", "--quiet", "origin", "main")
     before = village.repo.git("rev-parse", "main")
 
-    with pytest.raises(GitRefusedError, match=r"没有第二个人签名审核，没有收下"):
+    with pytest.raises(GitRefusedError, match=r"没有经负责本村（单位）的另一个人签名审核，没有收下"):
         village.office.sync.push()
 
     assert village.repo.git("rev-parse", "main") == before

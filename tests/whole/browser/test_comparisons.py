@@ -2,12 +2,33 @@
 
 from __future__ import annotations
 
+import shutil
 from collections.abc import Iterator
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from tests.support.browser.addresses import PREFIX
 from tests.support.browser.browsing import PHONE
+from tests.support.build.sample_site import build
+from tests.support.sample import ROOT, lean_sample
+from tests.support.web import served_below
+
+
+@pytest.fixture(scope="module")
+def address(system_tools: None, tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    """Serve the ledgers of five villages of one size, the fewest that are compared.
+
+    The shared sample has only three, because it leaves out the villages with English records.
+    """
+    chinese = ("qingxi/qingshi", "baiyun/shiqiao", "yunling/tongzi")
+    root = lean_sample(tmp_path_factory.mktemp("peers"), "finance", villages=chinese)
+    for village in ("content/yunling/fengxiang", "content/yunling/meiling"):
+        shutil.copytree(ROOT / village / "finance", root / village / "finance")
+        shutil.copy(ROOT / village / "village.yaml", root / village)
+    build(root)
+    with served_below(root / "site", PREFIX, tmp_path_factory.mktemp("web")) as address:
+        yield address
 
 
 @pytest.fixture
