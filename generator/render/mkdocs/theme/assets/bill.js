@@ -1,4 +1,5 @@
-// A month's bill: the rows by day or by size, or only some of them. owners.js adds the choice of an owner.
+// A month's bill: the rows by day or by size, or only some of them. owners.js adds the choice of an owner,
+// and the links to and from a filtered view.
 // render/village/year/bill_rows.py gives the rows their classes.
 (function () {
   "use strict";
@@ -9,10 +10,9 @@
   var bySize = toggle(_("Largest first")), asTable = toggle(_("Whole table"));
   // The section of the owner whose money is shown, or null for all owners.
   var owner = null;
-  // What owners.js offers, and the element that loads it. Most readers choose no owner, and never need it.
+  // What owners.js offers, and the element that loads it. Most readers choose nothing, and never need it.
   var owners = null, ownersScript = null;
   var folder = document.currentScript.src.replace(/assets\/[^/]*$/, "");
-  var kindLink = make("a", _("See this category by month and year"), document.createDocumentFragment(), "btn kind-link");
 
   function make(tag, text, parent, look) {
     return parent.appendChild(Object.assign(document.createElement(tag), { textContent: text, className: look }));
@@ -51,14 +51,9 @@
     }).sort(function (a, b) { return a[0] - b[0] || a[1] - b[1]; }).map(function (pair) { return filed[pair[1]]; });
   }
 
-  // A filter is named after the first word of its selector, such as "went" or "k3fa9c2".
-  function nameOf(selector) {
-    return /\w+/.exec(selector)[0];
-  }
-
-  // The anchor from which `restoreView` restores the filter and the owner.
+  // The anchor from which owners.js restores the view. A filter is named after the first word of its selector.
   function viewAnchor() {
-    return "#only=" + nameOf(only) + "," + (owner ? owner.id : "");
+    return "#only=" + /\w+/.exec(only)[0] + "," + (owner ? owner.id : "");
   }
 
   function draw() {
@@ -79,17 +74,8 @@
     });
     count.textContent = names.length ? _("Only {names}: {count} shown", { names: names.join(pgettext("clauses", ", ")), count: shown }) : "";
     bill.dataset.view = only !== ALL || book ? viewAnchor() : "";
-    offerKind();
+    if (owners) owners.offerKind(count);
     table.dispatchEvent(new Event("sifted"));
-  }
-
-  // While the rows of one category are selected, a link above them leads to that category's page.
-  // That page adds up all books, so it is not offered for one owner.
-  function offerKind() {
-    var bar = document.querySelector(':not(.off) > * > [data-kind][aria-pressed="true"]');
-    if (!bar || owner) return kindLink.remove();
-    kindLink.href = bar.href || bar.dataset.kind;
-    count.after(kindLink);
   }
 
   function showAll() {
@@ -97,9 +83,9 @@
     each(".finer [aria-current]", function (book) { book.click(); });
   }
 
-  function listEntries(section) {
+  function listEntries(section, selector) {
     owner = section;
-    only = ALL;
+    only = selector || ALL;
     draw();
   }
 
@@ -109,11 +95,12 @@
     each('.owners [href="#owners"]', function (link) { link.setAttribute("aria-current", isHeld); });
   }
 
-  function loadOwners() {
-    ownersScript = make("script", "", document.head, "");
+  // If the script is already on its way, "then" replaces what was to follow.
+  function loadOwners(then) {
+    ownersScript = ownersScript || make("script", "", document.head, "");
     ownersScript.onload = function () {
       owners = window.cunwuOwners(listEntries);
-      arrive();
+      then();
     };
     ownersScript.onerror = function () {
       ownersScript = null;
@@ -123,27 +110,12 @@
     ownersScript.src = folder + "assets/owners.js";
   }
 
-  // Returns the row that was open, if the address names one after the filter and the owner.
-  function restoreView() {
-    var view = /^#only=(\w+),([\w-]*),?(.*)/.exec(location.hash);
-    if (!view) return null;
-    if (owners) owners.choose(document.querySelector('.owner[id="' + view[2] + '"]'));
-    each("[data-only]", function (button) {
-      if (nameOf(button.dataset.only) === view[1]) only = button.dataset.only;
-    });
-    draw();
-    bill.scrollIntoView();
-    var row = filed.find(function (row) { return view[3] && row.id === view[3]; });
-    if (row) row.querySelectorAll("details:not([open]) > summary").forEach(function (summary) { summary.click(); });
-    return row;
-  }
-
   // A link chooses an owner, a filter or a row. A link to a row wins over filters and folds.
   function arrive() {
-    var namesOwner = document.querySelector(".owner:target") || /[#,]owner/.test(location.hash);
+    var namesChoice = document.querySelector(".owner:target") || /^#(owner|only)/.test(location.hash);
     if (owners) owners.followAddress();
-    else if (!ownersScript && namesOwner) loadOwners();
-    var row = restoreView() || body.querySelector("tr:target") || /^#r/.test(location.hash) && body.querySelector(".found");
+    else if (namesChoice) loadOwners(arrive);
+    var row = owners && owners.restoreView(bill) || body.querySelector("tr:target") || /^#r/.test(location.hash) && body.querySelector(".found");
     if (!row) return;
     if (owner && !row.classList.contains(owner.id)) owners.choose(null);
     if (row.matches(".off, .other")) showAll();
@@ -157,6 +129,7 @@
     only = isOn(button) ? ALL : button.dataset.only;
     if (button.dataset.only === ALL) showAll();
     draw();
+    if (!owners) loadOwners(draw);
     var top = bill.getBoundingClientRect().top;
     if (top < 0 || top > innerHeight * .6) bill.scrollIntoView();
   }

@@ -1,5 +1,6 @@
-// Lets one owner's money govern a monthly statement. bill.js loads this script when the address names an owner,
-// and passes "listEntries", which lists the entries of an owner's section, or all entries for null.
+// Lets one owner's money govern a monthly statement, and links to and from its filtered views. bill.js loads this
+// script when a reader or the address makes a choice. It passes "listEntries", which lists the entries of an owner's
+// section, or of all owners for null, that match an optional selector.
 window.cunwuOwners = function (listEntries) {
   "use strict";
   var _ = window.cunwuFormat.translate;
@@ -10,6 +11,9 @@ window.cunwuOwners = function (listEntries) {
   var absence = document.createElement("p");
   absence.className = "note fix";
   absence.textContent = _("The owner that you chose has no separate figures in this period. All books are shown.");
+  var kindLink = document.createElement("a");
+  kindLink.className = "btn kind-link";
+  kindLink.textContent = _("See this category by month and year");
 
   function each(selector, act) {
     document.querySelectorAll(selector).forEach(act);
@@ -39,7 +43,7 @@ window.cunwuOwners = function (listEntries) {
     return bar;
   }
 
-  function chooseOwner(section) {
+  function chooseOwner(section, selector) {
     owner = section;
     var choice = owner ? owner.id : "owners";
     each("[data-of]", function (part) { part.classList.toggle("off", part.dataset.of.split(" ").indexOf(choice) < 0); });
@@ -57,7 +61,7 @@ window.cunwuOwners = function (listEntries) {
     });
     carried = owner && "key" in owner.dataset ? CARRIED + encodeURIComponent(owner.dataset.key) : "";
     absence.remove();
-    listEntries(owner);
+    listEntries(owner, selector);
   }
 
   function cardOf(jump) {
@@ -88,6 +92,29 @@ window.cunwuOwners = function (listEntries) {
     if (section || location.hash === "#owners") scrollTo(0, 0);
   }
 
+  // Restores the filter and the owner that the address names. Returns the row that was open, if it names one too.
+  function restoreView(bill) {
+    var view = /^#only=(\w+),([\w-]*),?(.*)/.exec(location.hash), selector = "";
+    if (!view) return null;
+    each("[data-only]", function (button) {
+      if (/\w+/.exec(button.dataset.only)[0] === view[1]) selector = button.dataset.only;
+    });
+    chooseOwner(document.querySelector('.owner[id="' + view[2] + '"]'), selector);
+    bill.scrollIntoView();
+    var row = Array.from(bill.querySelectorAll("tr[id]")).find(function (one) { return one.id === view[3]; });
+    if (row) row.querySelectorAll("details:not([open]) > summary").forEach(function (summary) { summary.click(); });
+    return row;
+  }
+
+  // While the rows of one category are selected, a link after their count leads to that category's page.
+  // That page adds up all books, so it is not offered for one owner.
+  function offerKind(count) {
+    var bar = document.querySelector(':not(.off) > * > [data-kind][aria-pressed="true"]');
+    if (!bar || owner) return kindLink.remove();
+    kindLink.href = bar.href || bar.dataset.kind;
+    count.after(kindLink);
+  }
+
   each("[data-bars]", addOwnerBars);
   // A jump keeps the address, which names the chosen owner.
   each(".month-jumps a", function (jump) {
@@ -108,5 +135,5 @@ window.cunwuOwners = function (listEntries) {
       if (language) language.href = language.href.split("#")[0] + placeOnScreen();
     }, true);
   });
-  return { choose: chooseOwner, followAddress: followAddress };
+  return { choose: chooseOwner, followAddress: followAddress, restoreView: restoreView, offerKind: offerKind };
 };
