@@ -173,11 +173,10 @@ def searched_corrections(county: EditedCounty) -> int:
 
 
 def audited_corrections(county: EditedCounty) -> int:
-    """Return the number of corrections that the audit site lists."""
+    """Return the number of corrections that the audit site lists, over all quarters."""
     english = (county.public.root / "site-audit" / county.pages).parent
     page = (english / "corrections/index.html").read_text("utf-8")
-    [count] = _AUDITED.findall(page)
-    return int(count)
+    return sum(map(int, _AUDITED.findall(page)))
 
 
 def record_page(county: EditedCounty, address: str) -> Report:
