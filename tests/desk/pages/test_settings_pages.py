@@ -109,7 +109,7 @@ def test_a_subsidy_shows_the_names_on_its_list_and_then_cannot_be_removed(admini
     preview = save(administrator, "subsidies", {"subsidies": ["龙舟训练补助", "舞狮补助"]})
 
     assert "1 份只公开合计的名单，改后在公示期里显示姓名" in preview
-    assert "删去 舞狮补助" in save(administrator, "subsidies", {"subsidies": "龙舟训练补助"})
+    assert "去掉 舞狮补助" in save(administrator, "subsidies", {"subsidies": "龙舟训练补助"})
     assert "已经有 1 份名单" in refusal(send(administrator, "subsidies", {"subsidies": "", "act": "save"}))
 
 
