@@ -133,15 +133,17 @@ def _read_sheet(content: bytes, name: str, strings: list[str], used: set[int]) -
             chunks.clear()
 
     def end(tag: str) -> None:
-        text = "".join(chunks)
-        if tag in ("v", "is") and text:
-            cell_text = _cell_text(text, kind, strings, used)
+        # The chunks are joined only where a text ends, or many other tags would take quadratic time.
+        if not chunks:
+            return
+        if tag in ("v", "is"):
+            cell_text = _cell_text("".join(chunks), kind, strings, used)
             if cell_text:
                 sheet.rows.setdefault(row_of_address(address) or line, []).append((address, cell_text))
-        elif tag in ("f", "formula1", "formula2") and text:
-            sheet.others.append((address, text))
-        elif tag in _HEADER_PARTS and text:
-            sheet.margins.append(text)
+        elif tag in ("f", "formula1", "formula2"):
+            sheet.others.append((address, "".join(chunks)))
+        elif tag in _HEADER_PARTS:
+            sheet.margins.append("".join(chunks))
         else:
             return
         chunks.clear()
