@@ -23,7 +23,6 @@ SHIPPED = (
     "docs",
     "schemas",
     "site_config",
-    "mkdocs.docs.yml",
     "mkdocs.yml",
     "requirements/installer.lock",
     "requirements/bucket.lock",

@@ -284,7 +284,6 @@ def _install(library: Path, version: str) -> None:
             "cunwu",
             "generator",
             "docs",
-            "mkdocs.docs.yml",
             "pyproject.toml",
             "setup.py",
             "README.md",

@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 ROOT = Path(__file__).parents[1]
-TEXT = (ROOT / "Containerfile").read_text(encoding="utf-8")
+FOLDER = ROOT / "scripts/container"
+TEXT = (FOLDER / "Containerfile").read_text(encoding="utf-8")
 STAGES = re.split(r"^FROM ", TEXT, flags=re.MULTILINE)[1:]
 RUN = [stage for stage in STAGES if "ENTRYPOINT" in stage]
 
@@ -19,7 +20,7 @@ def copied() -> list[str]:
 
 
 def test_every_copied_path_exists_and_is_let_in():
-    allowed = (ROOT / ".dockerignore").read_text(encoding="utf-8").split()
+    allowed = (FOLDER / "Containerfile.dockerignore").read_text(encoding="utf-8").split()
 
     assert copied()
     for source in copied():

@@ -31,7 +31,7 @@ FILES = (
     "scripts/setup.sh",
     "scripts/audit.py",
     "action.yml",
-    "Containerfile",
+    "scripts/container/Containerfile",
     "generator/admin/county/files/install.sh",
 )
 

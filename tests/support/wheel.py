@@ -17,7 +17,6 @@ BUILT_FROM = (
     *_SOURCES,
     "cunwu",
     "docs",
-    "mkdocs.docs.yml",
     "setup.py",
     "pyproject.toml",
     "README.md",

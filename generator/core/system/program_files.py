@@ -21,7 +21,6 @@ _SHIPPED = "generator/admin/county/shipped/"
 # Not the sample's records: somebody may have tried real lists in a checkout.
 _NEEDED = (
     "docs",
-    "mkdocs.docs.yml",
     "mkdocs.yml",
     "requirements/installer.lock",
     "requirements/bucket.lock",

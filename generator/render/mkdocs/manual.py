@@ -8,9 +8,9 @@ from pathlib import Path
 from mkdocs.commands.build import build
 from mkdocs.config import load_config
 
-from generator import SHIPPED_FOLDER
+from generator import MANUAL_FOLDER
 
-_CONFIG_FILE = SHIPPED_FOLDER / "mkdocs.docs.yml"
+_CONFIG_FILE = MANUAL_FOLDER / "config/mkdocs.yml"
 
 
 def build_manual(target: Path) -> None:

@@ -79,7 +79,7 @@ def test_the_generated_parts_in_the_repository_are_current():
 def test_every_link_from_outside_the_manual_leads_to_a_file():
     """The strict build checks the links of the manual itself."""
     broken = []
-    for path in (*ROOT.glob("*.md"), *ROOT.glob("site_config/**/*.md")):
+    for path in (*ROOT.glob("*.md"), *ROOT.glob(".github/*.md"), *ROOT.glob("site_config/**/*.md")):
         for link in _LINK.findall(path.read_text("utf-8")):
             if not urlsplit(link).scheme and not (path.parent / link.partition("#")[0]).exists():
                 broken.append((path.relative_to(ROOT).as_posix(), link))

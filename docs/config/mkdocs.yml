@@ -1,13 +1,14 @@
-# The manual. `cunwu docs DIR` builds it, and `mkdocs serve -f mkdocs.docs.yml` previews it.
-# mkdocs.yml, next to this file, configures the villages' sites.
+# The manual. `cunwu docs DIR` builds it, and `mkdocs serve -f docs/config/mkdocs.yml` previews it.
+# The mkdocs.yml at the top of the repository configures the villages' sites.
 site_name: cunwu manual
-site_dir: build/manual
+docs_dir: ..
+site_dir: ../../build/manual
 strict: true
 use_directory_urls: false # so that links also work when the pages are opened from disk
-exclude_docs: /overrides/
+exclude_docs: /config/
 theme:
   name: material
-  custom_dir: docs/overrides
+  custom_dir: theme
   font: false # Material would load its fonts from Google
   features:
     - content.code.copy
