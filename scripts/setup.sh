@@ -142,6 +142,8 @@ if [ "$kind" = system ]; then
     command -v openssl >/dev/null 2>&1 || missing="$missing openssl"
     command -v restic >/dev/null 2>&1 || missing="$missing restic"
     command -v zstd >/dev/null 2>&1 || missing="$missing zstd" # the benchmark packs a cache as GitHub does
+    command -v zip >/dev/null 2>&1 || missing="$missing zip" # and a site as both code hosts do
+    command -v unzip >/dev/null 2>&1 || missing="$missing unzip"
     command -v curl >/dev/null 2>&1 || missing="$missing curl" # GitLab's pipeline asks the host with it
     # The machine that a site is sent to, played by this one.
     command -v rsync >/dev/null 2>&1 || missing="$missing rsync"

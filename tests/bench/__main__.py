@@ -25,7 +25,7 @@ from tests.bench.mkdocs_peer import mkdocs_village_s
 from tests.bench.names import ROOT
 from tests.bench.publishing import pipeline_figures, server_figures, upkeep_figures
 from tests.bench.resaved import resaved_figures
-from tests.bench.roads import Pipeline, Server
+from tests.bench.roads import Server
 from tests.bench.starting import start_figures
 from tests.bench.tables import page_count, row_count
 from tests.bench.validating import validating_figures
@@ -145,7 +145,7 @@ def _measured(
     if "log" in only:
         figures |= log_figures(canonical(), output / "log")
     if "pipeline" in only:
-        figures |= pipeline_figures(Pipeline(county, output / "pipeline"))
+        figures |= pipeline_figures(county, output / "pipeline")
     if "server" in only or "upkeep" in only:
         figures |= server_figures(server := Server(county, output / "server"))
     if "upkeep" in only:

@@ -18,10 +18,11 @@ from typing import NamedTuple
 
 from generator.core.system.file_stats import RACY_NS
 from tests.bench.county import UNIFORM, VARIED, add_county_option, refresh_index, write_county, write_set_up
+from tests.bench.host_jobs import HOSTS
 from tests.bench.installing import prepare_install
 from tests.bench.measure import RunFailed
 from tests.bench.names import ROOT
-from tests.bench.roads import HOSTS, BucketPipeline, Pipeline, Road, Server, run
+from tests.bench.roads import BucketPipeline, Pipeline, Road, Server, gitlab_api, run
 from tests.bench.tables import village_files
 from tests.bench.turns import Side, take_turns
 from tests.support.publish.buckets import s3_service
@@ -76,25 +77,39 @@ def _server_rows(county: Path, pythons: Mapping[Path, str]) -> Iterator[Row]:
 
 
 def _pipeline_rows(county: Path, pythons: Mapping[Path, str]) -> Iterator[Row]:
-    roads = [Pipeline(county, folder / "pipeline", python=python) for folder, python in pythons.items()]
-    yield _publish("pipeline: first run", roads)
-    for road in roads:
-        road.correct()
-    yield _publish("pipeline: second run", roads)
-    for road in roads:
-        road.hand_in()
-    yield _publish("pipeline: a new record", roads)
-    for road in roads:
-        road.correct()
-    yield (row := _publish("pipeline: a changed row", roads))
     installing = _seconds(
         {folder / "install.log": prepare_install(folder / "install", pythons[folder]) for folder in pythons}
     )
     yield Row("pipeline: installing, first import", installing)
-    for host in HOSTS:
-        delivery = _seconds({road.log: road.prepare_delivery(host) for road in roads})
-        totals = [sum(steps) for steps in zip(row.seconds, delivery, installing, strict=True)]
-        yield Row(f"pipeline: a changed row's job on {host}", totals)
+    with gitlab_api() as api:
+        for host in HOSTS:
+            roads = [
+                Pipeline(county, folder / host, host, api=api, python=python)
+                for folder, python in pythons.items()
+            ]
+            yield from _host_rows(host, roads, installing)
+
+
+def _host_rows(host: str, roads: Sequence[Pipeline], installing: Sequence[float]) -> Iterator[Row]:
+    """Yield the cost of each publication, and of the whole job for the first one and for a changed row."""
+
+    def whole_job(publication: Row) -> Row:
+        delivery = _seconds({road.log: road.prepare_delivery() for road in roads})
+        totals = [sum(steps) for steps in zip(installing, publication.seconds, delivery, strict=True)]
+        return Row(f"{publication.name}, whole job", totals)
+
+    yield (first := _publish(f"{host}: first run", roads))
+    yield whole_job(first)
+    for road in roads:
+        road.correct()
+    yield _publish(f"{host}: second run", roads)
+    for road in roads:
+        road.hand_in()
+    yield _publish(f"{host}: a new record", roads)
+    for road in roads:
+        road.correct()
+    yield (row := _publish(f"{host}: a changed row", roads))
+    yield whole_job(row)
 
 
 def _bucket_rows(county: Path, pythons: Mapping[Path, str]) -> Iterator[Row]:

@@ -11,17 +11,34 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+from tests.bench.host_jobs import HOSTS
 from tests.bench.installing import prepare_install
 from tests.bench.measure import RunFailed, run_measured, tell
 from tests.bench.ours import PROGRAM
-from tests.bench.roads import HOSTS, Pipeline, Road, Server, run
+from tests.bench.roads import Pipeline, Road, Server, gitlab_api, run
 
 _POLL = 0.02
 _NGINX = Path("/usr/sbin/nginx")
 _COUNTS = re.compile(r"新增 (\d+) 个文件，改动 (\d+) 个，删去 (\d+) 个")
 
 
-def pipeline_figures(pipeline: Pipeline) -> dict[str, float]:
+def pipeline_figures(county: Path, folder: Path) -> dict[str, float]:
+    """Return the costs of the publications on GitHub, and of the whole job for a changed row on each host."""
+    installing = run_measured(prepare_install(folder / "install"), folder / "install.log")
+    figures = {"pipeline_install_s": installing.seconds}
+    with gitlab_api() as api:
+        for host in HOSTS:
+            pipeline = Pipeline(county, folder / host, host, api=api)
+            publications = _publication_figures(pipeline)
+            if host == "github":
+                figures |= publications
+            delivery = run_measured(pipeline.prepare_delivery(), pipeline.log)
+            figures[f"{host}_delivery_s"] = delivery.seconds
+            figures[f"{host}_job_s"] = installing.seconds + publications["pipeline_row_s"] + delivery.seconds
+    return figures
+
+
+def _publication_figures(pipeline: Pipeline) -> dict[str, float]:
     """Return the costs of the first run, of the one after it, and then of a new record and a correction.
 
     The second run also compares each village that has a past with the log's first entry.
@@ -32,14 +49,7 @@ def pipeline_figures(pipeline: Pipeline) -> dict[str, float]:
     pipeline.hand_in()
     figures |= _publish("pipeline_record", pipeline)
     pipeline.correct()
-    figures |= _publish("pipeline_row", pipeline)
-    installing = run_measured(prepare_install(pipeline.folder / "install"), pipeline.log)
-    figures["pipeline_install_s"] = installing.seconds
-    for host in HOSTS:
-        delivery = run_measured(pipeline.prepare_delivery(host), pipeline.log)
-        figures[f"{host}_delivery_s"] = delivery.seconds
-        figures[f"{host}_job_s"] = installing.seconds + figures["pipeline_row_s"] + delivery.seconds
-    return figures
+    return figures | _publish("pipeline_row", pipeline)
 
 
 def server_figures(server: Server) -> dict[str, float]:

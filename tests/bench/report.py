@@ -139,10 +139,10 @@ NOTES = {
         for unit, note in {"s": what, **STEP_UNITS}.items()
     },
     "pipeline_install_s": "ci/install.sh from wheels on disk, and the first import",
-    "github_delivery_s": "copying and compressing the site, and packing and unpacking the cache",
+    "github_delivery_s": "packing the site, cleaning up, and packing and unpacking the cache",
     "github_job_s": "pipeline_install_s + pipeline_row_s + github_delivery_s",
-    "gitlab_delivery_s": "the same on GitLab, where the job also compresses each page",
-    "gitlab_job_s": "pipeline_install_s + pipeline_row_s + gitlab_delivery_s",
+    "gitlab_delivery_s": "the same on GitLab",
+    "gitlab_job_s": "pipeline_install_s + a changed row's publication on GitLab + gitlab_delivery_s",
     **{name: f"{ours} ÷ {theirs}" for name, (ours, theirs) in RATIOS.items()},
     "publish_changed_objects": "files that the last push changed where they are served",
     "verify_s": "cunwu verify --all of the served site, with its log, history and lists",

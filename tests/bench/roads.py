@@ -15,20 +15,24 @@ import subprocess
 import sys
 import time
 from abc import ABC, abstractmethod
+from collections.abc import Iterator
+from contextlib import contextmanager
+from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 
-from generator.admin.county.template_files import template_text
 from generator.core.system.file_stats import RACY_NS
 from tests.bench.county import commit_history, refresh_index
+from tests.bench.host_jobs import CACHED, host_job
 from tests.bench.ledgers import MONTHS, with_marked_row
 from tests.bench.measure import RunFailed
 from tests.bench.ours import CHANGED, WRITTEN
 from tests.bench.tables import language_folders, village_files
 from tests.support.publish.buckets import Store
 from tests.support.publish.fronts import start_website
+from tests.support.web_answers import answering
 
-CACHED = ("site", "build/state")
-HOSTS = ("github", "gitlab")
+# The villages, counted once for each language, that are sure to fit into GitHub Pages.
+_MOST_ON_GITHUB = 300
 _MADE_UP = "made-up"
 _NEWEST = f"finance/{MONTHS[-1]}.csv"
 _REGISTER = "publications.csv"
@@ -141,7 +145,24 @@ class Server(Road):
 
 
 class Pipeline(Road):
-    """GitHub's publishing job: a fresh clone, the last run's cache, no lists yet, and an empty target."""
+    """The publishing job on ``host``: a fresh clone, the last run's cache, no lists yet, and an empty target.
+
+    The workflow and its scripts are those of the program that ``python`` runs. A job on GitLab asks ``api``
+    for its schedule; see ``gitlab_api``.
+    """
+
+    def __init__(
+        self, county: Path, folder: Path, host: str, *, api: str = "", python: str = sys.executable
+    ) -> None:
+        self._templates = _templates_of(python)
+        self._job = host_job(host, self._templates)
+        self._api = api
+        super().__init__(county, folder, python=python)
+        self.target = (self.work / self._job.target).resolve()
+        self._variables = dict(self._job.variables)
+        if host == "github" and len(self._villages) * len(language_folders(county)) > _MOST_ON_GITHUB:
+            # The program would refuse this site, because GitHub's limit cannot be raised.
+            del self._variables["CUNWU_PAGES"]
 
     @property
     def work(self) -> Path:
@@ -152,6 +173,10 @@ class Pipeline(Road):
         lists = self.folder / _LISTS
         shutil.copytree(self.county / "content_private", lists, ignore=shutil.ignore_patterns(".git"))
         commit_history(lists.parent)
+        (self.clone / "ci").mkdir(exist_ok=True)
+        for name in ("publish.sh", "clean.sh"):
+            shutil.copyfile(self._templates / name, self.clone / "ci" / name)
+        _commit(self.clone)
         run("git", "init", "--bare", "--initial-branch=main", self.origin)
 
     def prepare(self) -> list[str]:
@@ -163,49 +188,28 @@ class Pipeline(Road):
         # Copied, not moved: a restored file has its old time, but another inode.
         for cached in CACHED if former.exists() else ():
             shutil.copytree(former / "county" / cached, self.work / cached)
-        for folder in (former, self.target):
-            shutil.rmtree(folder, ignore_errors=True)
+        shutil.rmtree(former, ignore_errors=True)
         # A real job installs the program meanwhile, and a build caches nothing about brand-new files.
         time.sleep(RACY_NS / 1e9)
         job = (
+            f"--chdir={self.work}",
             "CI=true",
-            "CUNWU_STAGED=1",
-            "CUNWU_FORMAT=github",
+            f"CUNWU={shlex.join(self.program)}",
             f"CUNWU_PRIVATE={self.folder / 'private'}",
-            *self._destination(),
+            f"CI_API_V4_URL={self._api}",
+            f"CUNWU_COMMENT={_MADE_UP}",
+            *(f"{name}={text}" for name, text in self._variables.items()),
         )
-        return self._traced(*job, *self.program, "deploy", "--root", self.work, self.target)
+        return self._traced("env", *job, "sh", "ci/publish.sh", self.target)
 
-    def _destination(self) -> list[str]:
-        """Return the variables that say where the site goes."""
-        # A county in two languages is too large for GitHub Pages, whose limit cannot be raised.
-        host = "github" if len(language_folders(self.county)) == 1 else "gitlab"
-        return [f"CUNWU_PAGES={host}"]
-
-    def prepare_delivery(self, host: str) -> list[str]:
-        """Return the command for the rest of a job on ``host``, one of HOSTS, without network transfers.
-
-        The job copies the site with its workflow's own lines. The host then compresses the site and the
-        cache, and unpacks the cache for the next run.
-        """
-        workflow = template_text(f"{host}.yml")
-        lines = re.findall(
-            r"(?m)^[ -]*((?:rm -rf public &&|ln -s |rm -f public/|find public|grep -E '\[\.\]).*)", workflow
-        )
-        copying = "\n".join(lines).replace("build/www", "$RUNNER_TEMP/www")
-        script = f"""
-            cd {shlex.quote(str(self.work))}
-            {copying}
-            tar --dereference -czf ../site.tar.gz -C public .
-            tar --posix --zstd -cf ../cache.tzst {shlex.join(CACHED)}
-            tar --zstd -xf ../cache.tzst -C ..
-            rm -rf public
-        """
-        return isolated(f"RUNNER_TEMP={self.target.parent}", "sh", "-ec", script)
+    def prepare_delivery(self) -> list[str]:
+        """Return the command for the rest of the job that has just published. It removes the target."""
+        script = f"cd {shlex.quote(str(self.work))}\n{self._job.delivery}"
+        return isolated(f"RUNNER_TEMP={self.work.parent}", "bash", "-eo", "pipefail", "-c", script)
 
 
 class BucketPipeline(Pipeline):
-    """The same job with a bucket, on the S3 service at ``endpoint``."""
+    """GitHub's job with a bucket, on the S3 service at ``endpoint``."""
 
     def __init__(self, county: Path, folder: Path, *, endpoint: str, python: str) -> None:
         import boto3
@@ -216,7 +220,14 @@ class BucketPipeline(Pipeline):
         self._store = Store(endpoint, f"county-{secrets.token_hex(6)}", client)
         client.create_bucket(Bucket=self._store.name)
         self._store.make_public()
-        super().__init__(county, folder, python=python)
+        super().__init__(county, folder, "github", python=python)
+        self._variables |= {
+            "CUNWU_BUCKET": f"s3://{self._store.name}",
+            "CUNWU_ENDPOINT": self._store.service,
+            "AWS_ACCESS_KEY_ID": _MADE_UP,
+            "AWS_SECRET_ACCESS_KEY": _MADE_UP,
+            "AWS_EC2_METADATA_DISABLED": "true",
+        }
 
     def _install(self) -> None:
         super()._install()
@@ -231,18 +242,30 @@ class BucketPipeline(Pipeline):
         if "cunwu-status: published" not in output:
             raise RunFailed(f"the upload was not verified:\n{output[-2000:]}")
 
-    def _destination(self) -> list[str]:
-        return [
-            f"CUNWU_BUCKET=s3://{self._store.name}",
-            f"CUNWU_ENDPOINT={self._store.service}",
-            f"AWS_ACCESS_KEY_ID={_MADE_UP}",
-            f"AWS_SECRET_ACCESS_KEY={_MADE_UP}",
-            "AWS_EC2_METADATA_DISABLED=true",
-        ]
-
     def _page(self, address: str) -> str:
         stored = self._store.client.get_object(Bucket=self._store.name, Key=f"{address[1:]}index.html")
         return gzip.decompress(stored["Body"].read()).decode()
+
+
+@contextmanager
+def gitlab_api() -> Iterator[str]:
+    """Yield the address of an API that reports a nightly schedule, without which no list goes online."""
+
+    def answer(request: BaseHTTPRequestHandler) -> None:
+        request.send_response(200)
+        request.end_headers()
+        request.wfile.write(b'[{"ref": "main", "active": true}]')
+
+    with answering(answer) as address:
+        yield address.rstrip("/")
+
+
+def _templates_of(python: str) -> Path:
+    """Return the folder that has the workflows of the program that ``python`` runs."""
+    command = isolated(python, "-P", "-c", "import generator; print(generator.__path__[0])")
+    package = Path(subprocess.check_output(command, text=True).strip())
+    (workflow,) = package.rglob("gitlab.yml")
+    return workflow.parent
 
 
 def run(*command: str | Path) -> None:
