@@ -38,6 +38,7 @@ from generator.core.values.publication_log import PURGES, LogKind, read_log
 from generator.core.values.shown_records import UNREACHED_NOTE
 from generator.publish.builder.build_county import AuditWithWorklist
 from generator.publish.builder.write_output import require_own_output
+from generator.publish.deploy.compressed_pages import compress_pages
 from generator.publish.deploy.deploy_job import PROBLEMS_NOTE, DeployJob, DeployResult, JobRun, StepError
 from generator.publish.deploy.fetched_folders import claimed_folder
 from generator.publish.deploy.host_schedule import push_trailers
@@ -231,6 +232,7 @@ class _Deployment(JobRun):
             self.fail_after_deploying(self._lists_problem)
         elif self._lists_problem:
             self._fail()
+        self._compress_pages()
         seal = self._close_cache(self._cache) if self._cache else ""
         if job.is_staged and self.exit_code:
             # The host will not deploy this, so the log must not say that its lists are closed.
@@ -335,6 +337,7 @@ class _Deployment(JobRun):
             return
         again._verify_history()
         again._switch()
+        again._compress_pages()
         self._usage = again._usage
         self.has_republished = not job.is_staged
         is_main = is_on_main(clone.root, job.branch)
@@ -558,6 +561,15 @@ class _Deployment(JobRun):
                 return False
         self.note(Outcome.UNVERIFIED, advice)
         return False
+
+    def _compress_pages(self) -> None:
+        release = current_release(self.job.target)
+        if release is None or not self.job.needs_compressed_pages:
+            return
+        with self.step(_("the publishing step stopped; see above")):
+            if self._cache:
+                self._cache.restore_copies(release)
+            compress_pages(release)
 
     def _close_cache(self, cache: SealedCache) -> str:
         """Remove the lists from the cache, and return its seal. Others can read a cache, at any time."""

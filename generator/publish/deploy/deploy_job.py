@@ -64,6 +64,11 @@ class DeployJob(NamedTuple):
         """Return whether .gz and .br files are used. GitHub Pages and a bucket's upload ignore them."""
         return not (self.is_staged and (self.bucket or self.pages_host == "github"))
 
+    @property
+    def needs_compressed_pages(self) -> bool:
+        """Return whether pages need .gz files too. Unlike a web server, GitLab Pages compresses nothing."""
+        return self.is_staged and self.pages_host == "gitlab"
+
     def add_to_summary(self, line: str) -> None:
         """Repeat a line of the run's output in the summary that a code host shows."""
         if self.summary:

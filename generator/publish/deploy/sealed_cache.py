@@ -129,13 +129,12 @@ class SealedCache:
         for village, manifest in villages:
             root_hash = sites.get(village.slug).root
             pack = self._packs / root_hash
-            lacking = {path: digest for path, digest in manifest.files.items() if path not in sound}
             indexes = self._indexes(village)
-            if root_hash in uploaded and pack.is_file() and indexes.isdisjoint(lacking):
+            if root_hash in uploaded and pack.is_file() and indexes & manifest.files.keys() <= sound:
                 receipts = _receipts(village, manifest.files)
                 self.still_packed[root_hash] = {manifest_path(village.slug), *indexes, *receipts}
             else:
-                packs[root_hash] = Pack(village, pack, lacking)
+                packs[root_hash] = Pack(village, pack, manifest.files)
         make_packer = partial(Packer, self.config, site)
         results = parallel_map(Packer.unpack, list(packs.values()), make_state=make_packer)
         self.restored.update(compress(packs, list(results)))
@@ -173,6 +172,19 @@ class SealedCache:
             for slug in known:
                 sites.forget(slug)
         return bool(known)
+
+    def restore_copies(self, served: Path) -> None:
+        """Give the unchanged villages in ``served`` the compressed copies from their packs.
+
+        The copies never enter site/, where a build would leave them beside pages that it has changed.
+        """
+        parts = manifest_at(served / MANIFEST).parts
+        packs = []
+        for village in self._county.villages:
+            name = manifest_path(village.slug)
+            if parts.get(name) in self.restored:
+                packs.append(Pack(village, self._packs / parts[name], names_in(served / name)))
+        list(parallel_map(Packer.unpack_copies, packs, make_state=partial(Packer, self.config, served)))
 
     def seal(self, served: Path, *, is_staged: bool, has_bucket: bool) -> str:
         """Return the seal, after packing the villages' files that ``served`` has and site/ lacks.

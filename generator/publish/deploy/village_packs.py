@@ -2,6 +2,8 @@
 
 The encryption hides lists of persons, but proves nothing: anybody can compute the key of a village without
 lists. A file therefore leaves a pack only if it has the hash that the village's manifest gives.
+
+If a file has a compressed copy beside it, the pack holds that copy in its place.
 """
 
 from __future__ import annotations
@@ -19,7 +21,7 @@ from typing import NamedTuple
 from generator.core.config.county_config import CountyConfig
 from generator.core.system.cache_cipher import decrypt, encrypt, key_from
 from generator.core.values.village import Village
-from generator.publish.storage.precompress import write_bytes
+from generator.publish.storage.precompress import GZIP, gunzip, write_bytes
 from generator.read.stems.village_files import list_files
 
 # Each file in a pack begins with the lengths of its path and of its content.
@@ -46,24 +48,30 @@ class Packer(NamedTuple):
 
     def pack(self, pack: Pack) -> None:
         """Write a pack; raises OSError."""
+        site = str(self.site)
+        copied = {path for path in pack.files if os.access(f"{site}/{path}{GZIP}", os.F_OK)}
         compressed = BytesIO()
-        with GzipFile(fileobj=compressed, mode="wb", compresslevel=_LEVEL) as stream:
+        # Compressing the copies again would save nothing.
+        with GzipFile(fileobj=compressed, mode="wb", compresslevel=0 if copied else _LEVEL) as stream:
             for path in pack.files:
-                name = path.encode()
-                content = (self.site / path).read_bytes()
+                stored = f"{path}{GZIP}" if path in copied else path
+                name = stored.encode()
+                content = (self.site / stored).read_bytes()
                 stream.write(_HEADER.pack(len(name), len(content)) + name + content)
         pack.path.write_bytes(encrypt(compressed.getvalue(), self._key(pack.village)))
 
     def unpack(self, pack: Pack) -> bool:
-        """Write the wanted files into the site, and return whether the pack had each with its hash."""
-        lacking = dict(pack.files)
-        if not lacking:
-            return True
+        """Write the wanted files into the site; return whether each had its hash, and the site lacks none."""
+        lacking = set(pack.files)
         folders = set[str]()
-        for path, content in self._contents(pack):
-            if hashlib.sha256(content).hexdigest() != lacking.get(path):
+        for name, stored in self._contents(pack):
+            path = name if name in pack.files else name.removesuffix(GZIP)
+            if path not in pack.files:
                 continue
-            del lacking[path]
+            content = stored if name == path else gunzip(stored, _MOST_BYTES)
+            if content is None or hashlib.sha256(content).hexdigest() != pack.files[path]:
+                return False
+            lacking.discard(path)
             # Use strings because pathlib is slow, and a county has 50,000 files.
             file = f"{self.site}/{path}"
             folder = file.rpartition("/")[0]
@@ -71,7 +79,13 @@ class Packer(NamedTuple):
                 os.makedirs(folder, exist_ok=True)  # noqa: PTH103
                 folders.add(folder)
             write_bytes(content, file)
-        return not lacking
+        return all(os.access(f"{self.site}/{path}", os.F_OK) for path in lacking)
+
+    def unpack_copies(self, pack: Pack) -> None:
+        """Write the compressed copies of the wanted files, from a pack that ``unpack`` has accepted."""
+        for name, stored in self._contents(pack):
+            if name not in pack.files and name.removesuffix(GZIP) in pack.files:
+                write_bytes(stored, f"{self.site}/{name}")
 
     def _contents(self, pack: Pack) -> Iterator[tuple[str, bytes]]:
         """Yield the path and content of each file in a pack, up to the first damage."""

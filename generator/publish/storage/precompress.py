@@ -1,4 +1,4 @@
-"""Writes and checks the .gz and .br beside a release's assets. Web servers compress pages as they send."""
+"""Writes and checks the .gz and .br beside a release's files."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ ASSETS = "assets/"
 _WINDOWS = range(16, 23)
 
 
-def compress(folder: Path, paths: Iterable[str], former: Path | None) -> int:
+def compress(folder: Path, paths: Iterable[str], former: Path | None, *, allows_brotli: bool = True) -> int:
     """Write the compressed copies of ``paths`` below ``folder``; return how many had to be made.
 
     A file that is linked to the one in the release ``former`` shares that one's copies. Without the
@@ -41,7 +41,7 @@ def compress(folder: Path, paths: Iterable[str], former: Path | None) -> int:
 
     Only text files above ``_SMALLEST`` bytes are compressed, and a copy is written only if it is smaller.
     """
-    endings = (GZIP, BROTLI) if _brotli() else (GZIP,)
+    endings = (GZIP, BROTLI) if allows_brotli and _brotli() else (GZIP,)
     count = 0
     for path in paths:
         source = f"{folder}/{path}"

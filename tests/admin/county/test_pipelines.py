@@ -100,20 +100,6 @@ def test_at_gitlab_a_request_is_judged_by_who_made_it_and_not_by_who_started_it(
     assert outputs == ["refs/cunwu/target b stranger\n", "refs/cunwu/target b 不知道是谁\n"]
 
 
-def test_gitlab_is_given_a_packed_copy_of_each_longer_text(tmp_path: Path):
-    script = yaml.safe_load((FILES / "gitlab.yml").read_text(encoding="utf-8"))["pages"]["script"]
-    (packing,) = [step for step in script if "gzip" in step]
-    village = tmp_path / "public/xi"
-    village.mkdir(parents=True)
-    for name, size in {"index.html": 1025, "a b.csv": 1025, "short.html": 1024, "a.jpg": 1025}.items():
-        (village / name).write_bytes(b"x" * size)
-
-    subprocess.run(["sh", "-ec", packing], cwd=tmp_path, check=True)
-
-    assert sorted(path.name for path in village.glob("*.gz")) == ["a b.csv.gz", "index.html.gz"]
-    assert (village / "index.html").is_file()
-
-
 def test_the_scan_before_a_publication_leaves_out_only_what_git_does_not_keep():
     kept_out = set((FILES / "gitignore").read_text(encoding="utf-8").split())
 

@@ -73,10 +73,8 @@ def _write_actions(github: GitHub, folder: Path) -> dict[str, Path]:
         "checkout": f"git clone --quiet {github.county.root} .",
         "setup-python": "true",
         "cache": "true",
-        "upload-artifact": "true",
-        # The real action archives its folder with tar --dereference.
-        "upload-pages-artifact": f"cp -rL public {folder}/artifact",
-        "deploy-pages": f"mkdir -p {site} && rm -r {site} && cp -r {folder}/artifact {site}",
+        "upload-artifact": f'[ ! -e public ] || cp "$RUNNER_TEMP/artifact.tar" {folder}',
+        "deploy-pages": f"rm -rf {site} && mkdir -p {site} && tar -xf {folder}/artifact.tar -C {site}",
     }
     folders = {}
     for reference, name in set(re.findall(r"uses: (actions/(\S+)@\S+)", template_text("github.yml"))):

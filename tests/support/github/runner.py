@@ -9,6 +9,7 @@ import base64
 import re
 import shutil
 import subprocess
+import tarfile
 import tempfile
 from pathlib import Path
 from typing import Any
@@ -66,7 +67,7 @@ class WorkflowRun:
             "actions/checkout": self._check_out,
             "actions/setup-python": lambda _inputs: True,
             "actions/cache": lambda _inputs: True,
-            "actions/upload-pages-artifact": self._upload,
+            "actions/upload-artifact": self._upload,
             "actions/deploy-pages": self._deploy,
         }
         return actions[step["uses"].partition("@")[0]](self._filled(step.get("with", {})))
@@ -80,19 +81,21 @@ class WorkflowRun:
         return self._shell(script, {})
 
     def _upload(self, inputs: dict[str, str]) -> bool:
-        self._artifacts.append(
-            (inputs.get("name", _USUAL_ARTIFACT), self._machine / "county" / inputs["path"])
-        )
+        self._artifacts.append((inputs["name"], Path(inputs["path"])))
         return True
 
     def _deploy(self, inputs: dict[str, str]) -> bool:
         wanted = inputs.get("artifact_name", _USUAL_ARTIFACT)
-        folders = [folder for name, folder in self._artifacts if name == wanted]
-        self.output += f"Artifacts named {wanted}: {len(folders)}\n"
-        if len(folders) != 1 or self._github.is_pages_down:
+        archives = [archive for name, archive in self._artifacts if name == wanted]
+        self.output += f"Artifacts named {wanted}: {len(archives)}\n"
+        if len(archives) != 1 or self._github.is_pages_down:
             return False
         shutil.rmtree(self._github.site, ignore_errors=True)
-        shutil.copytree(folders[0], self._github.site)
+        with tarfile.open(archives[0]) as archive:
+            # GitHub Pages refuses an archive that has links.
+            if not all(member.isfile() or member.isdir() for member in archive):
+                return False
+            archive.extractall(self._github.site, filter="data")
         return True
 
     def _shell(self, script: str, step_variables: dict[str, str]) -> bool:
@@ -141,6 +144,7 @@ class WorkflowRun:
             return self._github.secrets.get(name, "")
         return {
             "github.token": JOB_TOKEN,
+            "runner.temp": str(self._machine),
             "github.run_id": self._folder.name,
             "github.run_attempt": str(self._attempt),
             "steps.deploy.outputs.page_url": self._github.pages_url,

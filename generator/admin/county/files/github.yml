@@ -140,16 +140,18 @@ jobs:
             [ ! -f build/problems ] || exit 1 # 要有人处理，见上面
             exit 0
           fi
-          # 上传时会顺着链接读文件，不用复制。
+          # 打包时会顺着链接读文件，不用复制。
           rm -rf public
           ln -s "$RUNNER_TEMP/www/current" public
           rm -f public/.until
-      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
+          tar --dereference --hard-dereference -C public -cf "$RUNNER_TEMP/artifact.tar" .
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: vars.CUNWU_BUCKET == ''
         with:
           name: github-pages-${{ github.run_attempt }} # 重新运行时，有两个同名的就不能上线
-          path: public
-          include-hidden-files: true # .well-known
+          path: ${{ runner.temp }}/artifact.tar
+          if-no-files-found: error
+          compression-level: 1 # 完全不压缩，可能超过上传的上限
           retention-days: 1 # 里面有正在公示的名单
       - id: deploy
         if: vars.CUNWU_BUCKET == ''

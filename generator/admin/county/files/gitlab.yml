@@ -65,7 +65,10 @@ pages:
     url: $CI_PAGES_URL
   variables:
     CUNWU_STAGED: "1"
-    CUNWU_PAGES: gitlab
+    CUNWU_PAGES: gitlab # GitLab 自己不压缩：旁边有 .gz，才发压缩的
+    FF_USE_FASTZIP: "true" # 有了它，下面两行才起作用
+    CACHE_COMPRESSION_LEVEL: fastest # 缓存已经压缩过
+    ARTIFACT_COMPRESSION_LEVEL: fast # 完全不压缩，可能超过上传的上限
     RUNNER_SCRIPT_TIMEOUT: 30m # 整个作业超时，after_script 就不运行了
   before_script:
     # 最新的提交，不是触发这次运行的那一个
@@ -97,10 +100,6 @@ pages:
         exit 0
       fi
     - rm -rf public && cp -rLl build/www/current public && rm -rf public/.until
-    # GitLab 自己不压缩：旁边有 .gz，才发压缩的
-    - >-
-      find public -type f -size +1024c ! -path 'public/assets/*' |
-      grep -E '[.](html|css|js|jsonl?|csv|ics|xml|svg|yaml|txt|md)$' | tr '\n' '\0' | xargs -0 gzip -fkn
   after_script:
     # 成功的作业，随后还要上传 public
     - case "${CI_JOB_STATUS:-}" in failed | canceled | timedout) rm -rf public ;; esac
