@@ -181,16 +181,18 @@ class _Sharing:
         # amount says so. Its category alone is not enough.
         for fits in (self._is_in_time,) if kind is RENT else (self._is_in_time, self._is_near):
             for booked_sum in (booked_sum for booked_sum in short if booked_sum.missing):
-                pool = [entry for entry in pool if self._left(entry)]
                 stated = booked_sum.stated
-                free = [entry for entry in pool if fits(stated, entry) and self._is_free(stated, entry)]
-                free.sort(key=partial(self._remoteness, booked_sum))
+                timely = filter(partial(fits, stated), pool)
+                free = [entry for entry in timely if self._left(entry) and self._is_free(stated, entry)]
+                free.sort(key=partial(self._remoteness, stated.row.role("lead"), booked_sum.missing))
                 self._take(booked_sum, free, booked_sum.pooled)
 
-    def _remoteness(self, booked_sum: BookedSum, entry: LedgerEntry) -> tuple[bool, bool, bool, Decimal]:
+    def _remoteness(
+        self, name: str, missing: Decimal, entry: LedgerEntry
+    ) -> tuple[bool, bool, bool, Decimal]:
         """Return a sort key that puts the likeliest entries for an amount first, so the clerk sees those."""
-        is_like = are_alike(booked_sum.stated.row.role("lead"), entry.summary)
-        return bool(self._links[entry].things), not is_like, entry.amount > booked_sum.missing, -entry.amount
+        is_like = are_alike(name, entry.summary)
+        return bool(self._links[entry].things), not is_like, entry.amount > missing, -entry.amount
 
     @cached_property
     def _running_costs(self) -> set[LedgerEntry]:
@@ -276,10 +278,14 @@ class _Sharing:
         The entry must also be on the same side (income or expense), and near enough in time. A guessed link
         counts as such a claim only if the entry is outside the period of ``stated``.
         """
-        if entry.is_income != stated.kind.is_income or not self._is_near(stated, entry):
+        if entry.is_income != stated.kind.is_income:
             return False
-        link = self._links[entry]
-        things = link.stated_things if self._is_in_time(stated, entry) else link.things
+        if self._is_in_time(stated, entry):
+            things = self._links[entry].stated_things
+        elif self._is_near(stated, entry):
+            things = self._links[entry].things
+        else:
+            return False
         # The table of debts lists money that other tables list too, so an entry that is linked to a debt
         # remains available to them.
         others = [thing.item for thing in things if thing.has_side(entry)]

@@ -9,6 +9,7 @@ A "thing" is a contract, project, fund or debt; see ``things``. An entry's ``sum
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from decimal import Decimal
 from functools import cache, cached_property, lru_cache
 from pathlib import Path
 from typing import cast
@@ -104,9 +105,10 @@ class Link:
         if not fitting:
             return {}
         payee = parties_of(self._books, entry).payee
-        return {thing: self._weigh(thing, payee) for thing in fitting}
+        amount = abs(entry.amount)
+        return {thing: self._weigh(thing, payee, amount) for thing in fitting}
 
-    def _weigh(self, thing: CitedThing, payee: str) -> float:
+    def _weigh(self, thing: CitedThing, payee: str, amount: Decimal) -> float:
         """Score how well ``thing`` matches the entry: up to 3 for its name, 2 for party and 1 for amount."""
         entry = self._entry
         share = wording.share_named(thing.name, entry.summary)
@@ -119,7 +121,7 @@ class Link:
         has_party = False
         if len(party) > 1:
             has_party = party in entry.summary or bool(payee and same_party(thing.party, payee))
-        has_amount = abs(entry.amount) in thing.sums
+        has_amount = amount in thing.sums
         score = 3 * share * has_name + 2 * has_party + has_amount
         if not score or wording.are_apart(thing.name, entry.summary):
             return 0

@@ -64,10 +64,12 @@ def named_field(name: str, names: Names) -> str:
 def rows_of(fields: Mapping[str, str], part: str) -> list[dict[str, str]]:
     """Return the non-empty rows of the list ``part``, in order, from a form's flat ``fields``."""
     rows: dict[int, dict[str, str]] = {}
+    prefix = f"{part}."
     for name, text in fields.items():
-        prefix, _dot, rest = name.partition(".")
-        number, dot, column = rest.partition(".")
-        if prefix == part and dot and number.isdecimal() and text:
+        if not text or not name.startswith(prefix):
+            continue
+        number, dot, column = name.removeprefix(prefix).partition(".")
+        if dot and number.isdecimal():
             rows.setdefault(int(number), {})[column] = text
     return [rows[number] for number in sorted(rows)]
 

@@ -51,9 +51,10 @@ def _terms_of(figure: Decimal, amounts: Sequence[Decimal]) -> Sequence[Decimal]:
             return amounts[:count]
     gap = sum(amounts) - figure
     counts = Counter(amounts)
-    for left_out in ([gap], *([amount, gap - amount] for amount in counts)):
-        if all(counts[amount] >= left_out.count(amount) for amount in left_out):
-            return list((counts - Counter(left_out)).elements())
+    pairs = ([amount, gap - amount] for amount in counts if gap - amount in counts)
+    for left_out in map(Counter, ([gap], *pairs)):
+        if left_out <= counts:
+            return list((counts - left_out).elements())
     return ()
 
 
