@@ -56,6 +56,10 @@ class Names:
         """Return a cell's choice by its name, or a document's notes as ``note`` does. Other text stays."""
         return text
 
+    def renames_cells(self, column: str) -> bool:
+        """Return whether ``cell`` can change any text of a column."""
+        return False
+
     def cells(self, columns: Sequence[str], texts: Iterable[str]) -> list[str]:
         """Return a row whose ``texts`` are in the order of ``columns``, with its choices named."""
         return list(texts)
@@ -109,10 +113,16 @@ class _EnglishNames(Names):
     def cell(self, column: str, text: str) -> str:
         if column == self._notes:
             return self.note(text)
+        return self._choices_of(column).get(text, text)
+
+    def renames_cells(self, column: str) -> bool:
+        return column == self._notes or bool(self._choices_of(column))
+
+    def _choices_of(self, column: str) -> Mapping[str, str]:
         if column not in self._choices:
             field = self._fields.get(column)
             self._choices[column] = _english_choices(field) if field else {}
-        return self._choices[column].get(text, text)
+        return self._choices[column]
 
     def cells(self, columns: Sequence[str], texts: Iterable[str]) -> list[str]:
         row = list(texts)

@@ -31,6 +31,8 @@ from generator.render.parts.owner_scope import states_owners
 from generator.subjects.finance.totals import SIDES
 from generator.subjects.finance.village_balance import VillageBalance, by_entity
 
+# A category's name, its sum, and each entity's part of that sum.
+_Category = tuple[str, Decimal, dict[str, Decimal]]
 _LARGEST = 5
 # The names of the answers that add up all income or all spending, each with the sides that it reports.
 _SUMS: dict[str, Sequence[str]] = {
@@ -63,6 +65,7 @@ class Ledgers:
         self.village, self.resources = village_data, resources
         self.sums = village_data.sums_of(resources)
         self._summaries = [(summary, money_factor(summary.unit) or 1) for summary in self.sums.summaries]
+        self._categories: dict[str, list[_Category]] = {}
 
     def by_entity(self, figure: str) -> dict[str, Decimal]:
         """Return each entity's sum of income or expense."""
@@ -87,8 +90,13 @@ class Ledgers:
         """Return the sum of one figure over all entities."""
         return sum(self.by_entity(figure).values(), ZERO)
 
-    def by_category(self, side: str) -> list[tuple[str, Decimal, dict[str, Decimal]]]:
-        """Return the categories of income or expense, largest first, each with its sum and entities."""
+    def by_category(self, side: str) -> Sequence[_Category]:
+        """Return the categories of income or expense, largest first."""
+        if side not in self._categories:
+            self._categories[side] = self._add_up_categories(side)
+        return self._categories[side]
+
+    def _add_up_categories(self, side: str) -> list[_Category]:
         sums: dict[str, dict[str, Decimal]] = {}
         for summary, factor in self._summaries:
             for (entity, category), value in getattr(summary, f"{side}_by").items():

@@ -47,7 +47,7 @@ def year_statement(village_data: VillageData, year: Period) -> Answer:
 
 
 def _year_statement(village_data: VillageData, year: Period) -> Answer:
-    schemes = schemes_in(village_data, year)
+    schemes = village_data.once(schemes_in, year)
     item = schemes[0].within(year)[0].resource.item
     sentence = _("These subsidies have published records for {period}.").format(period=year.title)
     covered = year.title

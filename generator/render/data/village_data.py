@@ -125,8 +125,12 @@ class VillageData:
         return day <= self.checked_village.as_of
 
     def is_past(self, day: date) -> bool:
-        """Return whether ``day`` is over."""
-        return day < date.max and self.has_come(day + timedelta(days=1))
+        """Return whether ``day`` is over. If it is not, the pages are built again on the day after."""
+        if day < self.checked_village.as_of:
+            return True
+        if day < date.max:
+            self.awaited.add(day + timedelta(days=1))
+        return False
 
     def now(self, kind: str) -> Period:
         """Return the current month or year."""

@@ -109,11 +109,11 @@ def _csv_in(table: Table, language: str) -> bytes:
     names = names_in(language, table.schema)
     if not names.is_english:
         return csv_bytes(table)
-    columns = []
-    for column, texts in table.texts.items():
-        english = {text: names.cell(column, text) for text in set(texts)}
-        columns.append([english[text] for text in texts])
-    return format_csv([names.columns(table.texts), *zip(*columns, strict=True)]).encode()
+    columns = dict(table.texts)
+    for column in filter(names.renames_cells, table.texts):
+        english = {text: names.cell(column, text) for text in set(columns[column])}
+        columns[column] = [english[text] for text in columns[column]]
+    return format_csv([names.columns(columns), *zip(*columns.values(), strict=True)]).encode()
 
 
 def _csv_file(stem: str, content: bytes, download_set: DownloadSet) -> File:
@@ -174,6 +174,7 @@ def _publish_document(resource: Resource, folder: str, name: str, download_set: 
     is_english = language == ENGLISH
     files = []
     entries = []
+    record_title = resource.title
     tables = {"": resource.table, **resource.parts}
     for number, (part, table) in enumerate(tables.items()):
         if table.is_blank:
@@ -181,7 +182,7 @@ def _publish_document(resource: Resource, folder: str, name: str, download_set: 
         part_name = f"{name}-{number}" if part else name
         file = _csv_file(f"{folder}{part_name}", _csv_in(table, language), download_set)
         part_title = table.schema.title or part
-        title = f"{resource.title} {translate_term(part_title) if is_english else part_title}".strip()
+        title = f"{record_title} {translate_term(part_title) if is_english else part_title}".strip()
         files.append(file)
         entries.append(
             _entry(

@@ -125,7 +125,7 @@ def _entry(village_data: VillageData, answer: Answer, until: date | None) -> dic
         "start": answer.start.isoformat(),
         "standard": item.entitlement is not None,
         "until": until and until.isoformat(),
-        "when": _relative_times(village_data, answer),
+        "when": village_data.once(_relative_times, answer.start, answer.end),
         "url": answer.url.removeprefix(home),
         "asked": _phrasings(village_data, answer),
         "title": answer.lines and answer.lines_title,
@@ -164,13 +164,13 @@ def _phrasings(village_data: VillageData, answer: Answer) -> list[str]:
     return [question, *others]
 
 
-def _relative_times(village_data: VillageData, answer: Answer) -> list[str]:
-    """Return what people call an answer's year and month today."""
+def _relative_times(village_data: VillageData, start: date, end: date) -> list[str]:
+    """Return what people call the year and the month of a span of time today."""
     month = village_data.now("month").start
-    years_ago = month.year - answer.end.year
+    years_ago = month.year - end.year
     words = [{0: _("this year"), 1: _("last year")}.get(years_ago)]
-    if answer.start == answer.end.replace(day=1):
-        months_ago = 12 * years_ago + month.month - answer.end.month
+    if start == end.replace(day=1):
+        months_ago = 12 * years_ago + month.month - end.month
         words.append({0: _("this month"), 1: _("last month")}.get(months_ago))
     return list(filter(None, words))
 

@@ -221,7 +221,7 @@ def _cells(
     if not field.is_numeric:
         if _needs_heading(field):
             words = {text: _labelled(field, text, wording) for text in set(texts)}
-        elif wording is AS_WRITTEN:
+        elif wording is AS_WRITTEN or field.type == "date":
             return texts
         else:
             words = {text: wording.term(text) for text in set(texts)}

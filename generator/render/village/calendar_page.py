@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Container, Iterable
+from collections.abc import Iterable
 from datetime import date
 from typing import NamedTuple
 
@@ -25,9 +25,11 @@ from generator.render.parts.place_names import place_name
 from generator.render.renderer import Renderer
 from generator.render.village.disclosure_lines import (
     expected_items,
+    item_or_dictionary_url,
     missing_disclosures,
     obligation_line,
-    open_disclosures,
+    open_line,
+    open_obligations,
 )
 from generator.render.village.home_days import coming_dates
 
@@ -82,15 +84,12 @@ def calendar_url(village_data: VillageData) -> str:
 def calendar_view(village_data: VillageData) -> CalendarView:
     """Return the calendar of one village, as of the date on which it was checked."""
     obligations = village_data.checked_village.obligations
-    items_with_pages = {item.name for item in village_data.shown_items()}
     ended = (
-        line._replace(chip=None, day=obligation.due.day)
-        for obligation, line in open_disclosures(village_data)
+        open_line(village_data, obligation)._replace(chip=None, day=obligation.due.day)
+        for obligation in open_obligations(village_data)
         if obligation.due is not None and not obligation.is_past_due
     )
-    upcoming = (
-        _coming_line(village_data, period, items_with_pages) for period in _upcoming_periods(village_data)
-    )
+    upcoming = (_coming_line(village_data, period) for period in village_data.once(_upcoming_periods))
     on_display = []
     nil = []
     for obligation in obligations:
@@ -134,12 +133,8 @@ def _without_day_badge(line: ListLink) -> ListLink:
     return line._replace(chip=None) if line.chip is not None and line.chip.due == line.day else line
 
 
-def _coming_line(
-    village_data: VillageData, coming: UpcomingPeriod, items_with_pages: Container[str]
-) -> ListLink:
-    """Return the link for an upcoming period; an item without a page links to the data dictionary."""
-    name = coming.item.name
-    url = village_data.item_url(name) if name in items_with_pages else f"dictionary/{name}/"
+def _coming_line(village_data: VillageData, coming: UpcomingPeriod) -> ListLink:
+    url = item_or_dictionary_url(village_data, coming.item.name)
     return ListLink(_title(coming), _note(coming), None, url, coming.due.day)
 
 
@@ -167,7 +162,7 @@ def calendar_file(village_data: VillageData) -> File:
             title = f"{obligation.period.title} {what}"
             key = f"{obligation.item.name}-{obligation.period.text}"
             events.append(_deadline(village_data, key, title, obligation.due.day))
-    for coming in _upcoming_periods(village_data):
+    for coming in village_data.once(_upcoming_periods):
         key = f"{coming.item.name}-{coming.period.text}"
         events.append(_deadline(village_data, key, _title(coming), coming.due.day))
     name = _("{village} disclosure calendar").format(village=village_data.village.name)

@@ -120,12 +120,13 @@ def expected_items(village_data: VillageData) -> frozenset[str]:
 
 def missing_disclosures(village_data: VillageData) -> Iterator[ListLink]:
     """Yield a link for each disclosure of the expected items that is past due, the earliest first."""
-    return (line for obligation, line in open_disclosures(village_data) if obligation.is_past_due)
+    for obligation in open_obligations(village_data):
+        if obligation.is_past_due:
+            yield open_line(village_data, obligation)
 
 
-def open_disclosures(village_data: VillageData) -> Iterator[tuple[Obligation, ListLink]]:
-    """Yield each unmet obligation of the expected items with its link, the earliest due date first."""
-    items_with_pages = {item.name for item in village_data.shown_items()}
+def open_obligations(village_data: VillageData) -> list[Obligation]:
+    """Return the unmet obligations of the expected items, the earliest due date first."""
     expected = expected_items(village_data)
     obligations = village_data.checked_village.obligations
     missing = [
@@ -137,10 +138,25 @@ def open_disclosures(village_data: VillageData) -> Iterator[tuple[Obligation, Li
             obligation.item.name,
         )
     )
-    for obligation in missing:
-        line = obligation_line(village_data, obligation)
-        name = obligation.item.name
-        yield obligation, line if name in items_with_pages else line._replace(url=f"dictionary/{name}/")
+    return missing
+
+
+def open_line(village_data: VillageData, obligation: Obligation) -> ListLink:
+    """Return the link of an unmet obligation, whose item may have no page."""
+    line = obligation_line(village_data, obligation)
+    if obligation.resource is not None:
+        return line
+    return line._replace(url=item_or_dictionary_url(village_data, obligation.item.name))
+
+
+def item_or_dictionary_url(village_data: VillageData, name: str) -> str:
+    """Return the address of an item's page, or of its entry in the data dictionary if it has no page."""
+    has_page = name in village_data.once(_items_with_pages)
+    return village_data.item_url(name) if has_page else f"dictionary/{name}/"
+
+
+def _items_with_pages(village_data: VillageData) -> set[str]:
+    return {item.name for item in village_data.shown_items()}
 
 
 def dissolved_village_notice(village_data: VillageData) -> str:

@@ -200,7 +200,7 @@ def newest_year_statement(village_data: VillageData) -> Answer | None:
     if not ends:
         return None
     year = Period.holding(max(ends), "year")
-    schemes = schemes_in(village_data, year)
+    schemes = village_data.once(schemes_in, year)
     if not schemes:
         return None
     first, *others = schemes
