@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import shlex
+import shutil
 import sys
 from pathlib import Path
 
@@ -29,6 +30,9 @@ def prepare_install(folder: Path, python: str = sys.executable) -> list[str]:
         raise RunFailed("build/wheels is missing: sh scripts/setup.sh bench")
     run(sys.executable, "-m", "venv", folder / "venv")
     run(python, "-P", "-m", "generator.cli", "init", folder / "county", *_COUNTY)
+    # Another commit runs on this checkout's libraries, and only their wheels are on disk.
+    for lock, name in {"installer.lock": "installer.txt", "run.lock": "requirements.txt"}.items():
+        shutil.copyfile(ROOT / "requirements" / lock, folder / "county/ci" / name)
     script = f"""
         cd {shlex.quote(str(folder / "county"))}
         sh ci/install.sh ../venv/bin/pip
