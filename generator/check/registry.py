@@ -17,7 +17,9 @@ from typing import ParamSpec, TypeAlias
 
 from generator.check import (
     amended_rules,
+    debt_doubts,
     document_doubts,
+    household_doubts,
     list_checks,
     receipt_checks,
     remark_doubts,
@@ -135,6 +137,9 @@ TABLE_CHECKS: Checks[[Resource]] = (
     repeated_totals.repeated_totals,
     repeated_vouchers.repeated_vouchers,
     remark_doubts.remark_doubts,
+    household_doubts.household_doubts,
+    debt_doubts.lent_as_debt,
+    debt_doubts.village_as_party,
 )
 
 # These run on each table whose schema states them under ``laws``. An error holds the table back. Continuity,

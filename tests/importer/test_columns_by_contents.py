@@ -251,5 +251,7 @@ def test_no_reading_is_offered_that_loses_a_column_of_expenses(
 def test_an_area_in_an_unknown_unit_or_in_two_units_is_not_read_as_mu():
     title = "石桥村村集体2026年资源登记簿"
 
-    assert stops(imported(title, "名称,类型,面积(ha);晒场,建设用地,2")) == ["C2:sheet-unit"]
+    assert stops(imported(title, "名称,类型,面积(ha);晒场,建设用地,2", (), **{"面积(ha)": "面积"})) == [
+        "C2:sheet-unit"
+    ]
     assert stops(imported(title, "名称,类型,亩,分;晒场,建设用地,1,8", 亩="面积")) == ["D2:sheet-unit"]

@@ -69,7 +69,7 @@ def test_claims_and_debts_are_read_back_apart_by_their_closing_balances():
 def test_a_loan_whose_row_says_that_the_village_lent_it_is_asked_about():
     rows = ("1|借款|某专业户|村里借给周转|5000", "2|借款|农商行|借给村里修路|50000")
 
-    assert lines(sheet(DEBTS, "序号|种类|对方|事由|期末余额", *rows), "sheet-debt-side") == [3]
+    assert lines(sheet(DEBTS, "序号|种类|对方|事由|期末余额", *rows), "debt-side") == [3]
 
 
 NUMBERED = ("序号|日期|摘要|收入|支出", "|10月01日|上月结转|130396.47|", "1|10月12日|重阳节活动开支||1800")

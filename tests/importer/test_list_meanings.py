@@ -60,7 +60,7 @@ def test_other_money_does_not_excuse_a_wrong_product(sheet: str):
 def test_amounts_that_are_headed_as_proposed_wait_for_an_answer():
     sheet = "姓名,拟补贴金额;田某甲,150;李某乙,300"
 
-    assert stops(imported(LIST, sheet)) == ["B2:sheet-amount-meaning"]
+    assert stops(imported(LIST, sheet)) == ["B2:sheet-heading-unknown"]
     assert stops(imported(LIST, sheet, 拟补贴金额="金额")) == []
 
 

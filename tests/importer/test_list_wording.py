@@ -30,28 +30,31 @@ def test_a_rent_by_the_mu_is_the_price_and_the_years_rent_follows():
     assert (stops(report), column(report, "单价"), column(report, "年租金")) == ([], ["800.00"], ["2000.00"])
 
 
-@pytest.mark.parametrize(
-    ("title", "sheet", "cell"),
-    [
-        (CONTRACTS, "标的,承包方,面积（平方米）,单价（元/平方米/月）;门面,甲,40,15", "D2"),
-        (CONTRACTS, "标的,承包方,租金,备注;门面,甲,900,按月交", "C2"),
-    ],
-)
-def test_a_figure_that_may_not_be_the_rows_amount_makes_one_question(title: str, sheet: str, cell: str):
-    assert stops(imported(title, sheet)) == [f"{cell}:{MEANING}"]
+def test_a_figure_that_may_not_be_the_rows_amount_makes_one_question():
+    assert stops(imported(CONTRACTS, "标的,承包方,租金,备注;门面,甲,900,按月交")) == [f"C2:{MEANING}"]
 
 
 @pytest.mark.parametrize(
-    ("title", "sheet", "name"),
+    ("title", "sheet", "heading", "name"),
     [
-        (WELFARE, "组,户主,月保障金额,季度发放金额;一组,田某甲,300,900", "金额"),
-        (ASSETS, "名称,数量,单价,金额;电脑,3,300,900", "原值"),
+        (WELFARE, "组,户主,{};一组,田某甲,900", "本次实际救助金额", "金额"),
+        (WELFARE, "户主,金额,{};田某甲,900,900", "本次救助标准", "标准"),
+        (CONTRACTS, "标的,承包方,{};门面,甲,900", "年租金标准", "年租金"),
     ],
 )
-def test_a_sound_amount_is_not_asked_about(title: str, sheet: str, name: str):
-    report = imported(title, sheet)
+def test_figures_under_a_longer_heading_are_neither_guessed_nor_dropped(
+    title: str, sheet: str, heading: str, name: str
+):
+    rows = sheet.format(heading)
 
-    assert (stops(report), column(report, name)) == ([], ["900.00"])
+    assert stops(imported(title, rows)) == ["C2:sheet-heading-unknown"]
+    assert column(imported(title, rows, (), **{heading: name}), name) == ["900.00"]
+
+
+def test_a_sound_amount_is_not_asked_about():
+    report = imported(ASSETS, "名称,数量,单价,金额;电脑,3,300,900")
+
+    assert (stops(report), column(report, "原值")) == ([], ["900.00"])
 
 
 def test_an_area_in_another_unit_stops_the_import():

@@ -150,12 +150,13 @@ def test_a_figure_for_an_account_that_the_sheet_lacks_stops_it():
     assert errors(report) == [":sheet-given-unplaced"]
 
 
-@pytest.mark.parametrize(
-    ("above", "heading", "below"),
-    [("", "金额", "注：本表金额单位为万元。"), ("", "金额/万元", "")],
-)
-def test_a_unit_counts_wherever_it_stands(above: str, heading: str, below: str):
-    assert column(sheet(LIST, above, f"姓名|{heading}", "田某甲|0.055", below), "金额") == ["550.00"]
+@pytest.mark.parametrize(("heading", "below"), [("金额", "注：本表金额单位为万元。"), ("金额/万元", "")])
+def test_a_unit_counts_wherever_it_stands(heading: str, below: str):
+    report = sheet(
+        LIST, f"姓名|{heading}", "田某甲|0.055", below, confirmed=ColumnMapping({"金额/万元": "金额"})
+    )
+
+    assert column(report, "金额") == ["550.00"]
 
 
 def test_ten_thousands_in_one_entry_are_asked_about():

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator.core.values.column_mapping import ColumnMapping
+from tests.support.importer.cash_books import lines
 from tests.support.importer.codes import codes
 from tests.support.importer.debts import DEBTS
 from tests.support.importer.outcomes import errors
@@ -53,7 +54,7 @@ def test_one_kind_for_both_halves_of_a_sheet_of_claims_and_debts_is_asked_about(
 
     report = sheet(DEBTS, *rows, confirmed=ColumnMapping(constants={"种类": "应收款"}))
 
-    assert "sheet-debt-side" in codes(report)
+    assert lines(report, "debt-side")
 
 
 @pytest.mark.parametrize("heading", ["总费用|财政补贴|合作社垫", "合计|财政补贴|个人承担"])
@@ -90,7 +91,7 @@ def test_two_sums_that_happen_to_be_equal_are_not_taken_for_one(rows: tuple[str,
 def test_a_contract_in_which_the_village_rents_is_asked_about():
     report = sheet(*CONTRACTS, "1|停车场|石桥村委会|2022.1.1-2026.12.31|3000|")
 
-    assert "sheet-party-is-village" in codes(report)
+    assert lines(report, "party-is-village") == [3]
 
 
 @pytest.mark.parametrize(("heading", "is_asked"), [("购机金额", True), ("奖励金额", False)])

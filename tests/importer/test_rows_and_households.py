@@ -22,7 +22,7 @@ def test_a_row_that_is_not_one_household_stops_until_the_clerk_confirms_it():
     sheet = "姓名,组,与户主关系,金额;田某甲,一组,户主,420;李某乙,一组,配偶,400;田某丙,一组,子,300"
     file = ("表.xlsx", xlsx([[WELFARE], *rows_of(sheet)]))
 
-    assert stops(put(file)) == ["A4:sheet-not-household"]
+    assert stops(put(file)) == ["A4:not-household"]
     assert stops(put(file, rows={("表.xlsx", "Sheet1", "A4"): Role.ENTRY})) == []
 
 
@@ -36,7 +36,7 @@ def test_a_list_of_one_row_for_each_recipient_goes_in_unasked():
 def test_groups_in_the_column_of_names_are_asked_about_once():
     report = imported(LAND, "序号,姓名,面积,金额;1,一组,50,5500;2,二组,30,3300;,合计,80,8800")
 
-    assert stops(report) == ["B3:sheet-not-household"]
+    assert stops(report) == ["B3:not-household"]
 
 
 @pytest.mark.parametrize(("stated", "is_passed"), [(880, True), (990, False)])
@@ -67,7 +67,7 @@ def test_a_loan_in_the_section_of_claims_is_a_claim():
 
 def test_a_kind_of_debt_that_the_sheet_contradicts_is_asked_about():
     sheet = "种类,对方,事由,方向,余额;应收款,某养殖场,承包款,借,8000;应收款,某公司,承包款,贷,3000"
-    assert stops(imported(DEBTS, sheet)) == ["A4:sheet-debt-side"]
+    assert stops(imported(DEBTS, sheet)) == ["A4:debt-side"]
 
 
 @pytest.mark.parametrize(
@@ -79,9 +79,7 @@ def test_a_kind_of_debt_that_the_sheet_contradicts_is_asked_about():
     ],
 )
 def test_a_rent_that_may_be_a_rate_or_for_the_whole_term_is_asked_about(rest: str, is_asked: bool):
-    about_remark = [] if is_asked or rest.endswith(",") else ["G3:sheet-remarks-unread"]
-
-    assert stops(imported(CONTRACTS, TERM + rest)) == ["F2:sheet-amount-meaning"] * is_asked + about_remark
+    assert stops(imported(CONTRACTS, TERM + rest)) == ["F2:sheet-amount-meaning"] * is_asked
 
 
 def test_an_english_heading_keeps_its_unit_when_the_clerk_maps_it():

@@ -22,7 +22,7 @@ def test_a_title_that_does_not_say_who_owes_gives_no_kind():
 def test_a_loan_under_a_heading_of_debtors_is_asked_about():
     rows = ("序号|种类|债务人|事由|期末余额", "1|借款|某养殖场|买种子|4000")
 
-    assert lines(sheet("石桥村村集体2023年第四季度债权债务明细表", *rows), "sheet-debt-side") == [3]
+    assert lines(sheet("石桥村村集体2023年第四季度债权债务明细表", *rows), "debt-side") == [3]
 
 
 def test_an_amount_due_beyond_a_year_s_rent_is_asked_about():
@@ -70,7 +70,7 @@ def test_a_year_s_rent_that_is_partly_paid_goes_in():
 
 
 def test_a_loan_of_which_a_remark_says_that_it_was_repaid_is_asked_about():
-    rows = ("序号|种类|债权人|事由|借款金额|还款情况", "1|借款|农商行|修路|100000|已还5万元")
+    rows = ("序号|种类|债权人|事由|金额|还款情况", "1|借款|农商行|修路|100000|已还5万元")
 
     assert lines(sheet("石桥村村集体2023年第四季度债务明细表", *rows), "sheet-amount-meaning") == [2]
 
@@ -84,4 +84,4 @@ def test_land_that_is_not_let_is_not_called_idle():
 def test_a_row_that_counts_several_households_is_asked_about():
     rows = ("序号|组别|户主|户数|金额", "1|一组|张大山|20|10000", "2|二组|李桂花|1|500")
 
-    assert lines(sheet("石桥村2023年第三季度耕地地力保护补贴发放表", *rows), "sheet-not-household") == [3]
+    assert lines(sheet("石桥村2023年第三季度耕地地力保护补贴发放表", *rows), "not-household") == [3]

@@ -14,7 +14,7 @@ class FindingKind(Enum):
     ROW_DOUBT = auto()
     # An amount may be missing or counted twice, or have the wrong sign or side.
     AMOUNT_DOUBT = auto()
-    # A text may be cut or garbled.
+    # A text may be cut or garbled, or may not mean what its column says. No figure can settle that.
     TEXT_DOUBT = auto()
     # The record was read as it was meant, and what it says needs attention. This is a warning.
     CONDUCT = auto()

@@ -185,6 +185,8 @@ class RowRules(NamedTuple):
     has_chart: bool = False
     # Of a statement: the column of its labels, with the ledger's categories as its ``words``.
     label_field: Field | None = None
+    # Of a list of payments: the names of the schemes that the item knows.
+    schemes: tuple[str, ...] = ()
 
 
 class LedgerColumns(NamedTuple):

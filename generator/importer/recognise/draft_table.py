@@ -47,10 +47,9 @@ from generator.importer.recognise.item_reading import ItemReading
 from generator.importer.recognise.join_tables import closings_before
 from generator.importer.recognise.layouts.month_sections import ask_about_months
 from generator.importer.recognise.layouts.subtotal_names import name_rows_by_totals
-from generator.importer.recognise.meanings.debt_sides import ask_about_tenants, settle_debt_sides
+from generator.importer.recognise.meanings.debt_sides import settle_debt_sides
 from generator.importer.recognise.meanings.household_rows import ask_about_households
 from generator.importer.recognise.meanings.payment_states import ask_about_recoveries
-from generator.importer.recognise.meanings.remark_meanings import note_unread_remarks
 from generator.importer.recognise.parsed_table import (
     NoDraftError,
     ParsedTable,
@@ -98,9 +97,7 @@ RECORD_STEPS = (
     settle_groups,
     ask_about_households,
     ask_about_recoveries,
-    note_unread_remarks,
     settle_debt_sides,
-    ask_about_tenants,
     note_cut_sub_accounts,
 )
 
@@ -205,8 +202,7 @@ def draft_table(
     table_rows.findings += _ask_about_signs(reading, context, result.drafts if closings else None)
     opening = table_rows.opening
     period = (time.period or first_period(reading.records, item)) if village is not None else None
-    if village is not None and period:
-        reading.earlier = context.earlier(village, item, period)
+    earlier = context.earlier(village, item, period) if village is not None and period else ()
     sources = _category_sources(reading, village, period, context)
     defaults = context.usual(village, item.name)
     names_books = village is None or context.names_books(village, item)
@@ -214,7 +210,7 @@ def draft_table(
         texts=nearby_texts,
         closings=closings,
         opening=opening,
-        earlier=reading.earlier,
+        earlier=earlier,
         sources=sources,
         usual=defaults,
         given=answers.confirmed.constants,

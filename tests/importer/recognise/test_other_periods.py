@@ -74,7 +74,7 @@ def test_a_remark_that_takes_a_household_off_the_title_s_welfare_is_asked_about(
 
 @pytest.mark.parametrize(
     ("row", "code"),
-    [("||机动|150", "sheet-row-doubt"), ("3|一组|王某顺（玉米）|150", "sheet-not-household")],
+    [("||机动|150", "sheet-row-doubt"), ("3|一组|王某顺（玉米）|150", "not-household")],
 )
 def test_a_row_that_is_no_further_household_is_asked_about_once(row: str, code: str):
     rows = ("序号|组|户主|金额", "1|一组|田大明|550", "2|一组|王长顺|660", row.replace("某", "长"))
@@ -93,7 +93,7 @@ def test_two_rows_of_one_household_s_number_are_asked_about():
         "3|H02|一组|王长顺|70",
     )
 
-    assert lines(sheet(LIST, *rows), "sheet-not-household") == [4]
+    assert lines(sheet(LIST, *rows), "not-household") == [4]
 
 
 def test_a_rate_that_is_stated_above_the_table_is_not_the_amount():
@@ -122,9 +122,10 @@ def test_months_that_no_product_ties_to_the_amounts_are_asked_about():
 
 def test_a_village_on_the_wrong_side_of_its_debt_is_questioned():
     title, heading = "石桥村村集体2023年第四季度债权债务明细表", "序号|对方|借出方|事由|种类|金额"
-    report = sheet(title, heading, "1|石桥村|某公司|工程款|应付款|900", "2|某农场|石桥村|周转|借款|300")
+    own_party = sheet(title, heading, "1|石桥村|某公司|工程款|应付款|900")
+    lender = sheet(title, heading, "1|某农场|石桥村|周转|借款|300")
 
-    assert (lines(report, "sheet-party-is-village"), lines(report, "sheet-debt-side")) == ([3], [4])
+    assert (lines(own_party, "party-is-village"), lines(lender, "debt-side")) == ([3], [3])
 
 
 @pytest.mark.parametrize(
@@ -151,7 +152,7 @@ def test_a_rent_in_grain_is_not_published_as_yuan():
         "H1|水田|某农场|2021-01-01|2028-12-31|8000",
     )
 
-    assert lines(sheet("石桥村村集体2023年承包合同台账", *rows), "sheet-amount-meaning") == [2]
+    assert lines(sheet("石桥村村集体2023年承包合同台账", *rows), "sheet-heading-unknown") == [2]
 
 
 def test_an_entry_that_moved_no_money_is_asked_about():

@@ -22,7 +22,7 @@ from tests.support.importer.outcomes import put, reported_codes, sample_item
 MONTH = "石桥村2026年10月高龄津贴发放花名册"
 WELFARE = "石桥村2026年第四季度低保公示"
 HEADER = "序号,姓名,金额"
-PER_PERSON_AND_MONTH = "户主,保障人口,享受标准（元/月、人）;田某甲,3,400;李某乙,1,520"
+PER_PERSON_AND_MONTH = "户主,保障人口,标准（元/月、人）;田某甲,3,400;李某乙,1,520"
 
 
 def committed(title: str, sheet: str) -> SavedTable:

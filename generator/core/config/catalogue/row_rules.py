@@ -51,6 +51,7 @@ def with_row_rules(item: DisclosureItem) -> DisclosureItem:
         label_field=_label_field(item),
         has_chart=item.is_ledger and bool(natures) and category in item.schema.open_fields,
         keywords=tuple(keywords),
+        schemes=item.confirmed_names,
     )
     if rules.has_chart:
         natures = {UNSETTLED: Nature.UNSETTLED, **natures}

@@ -59,19 +59,6 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         NOTICE,
         example="表.xlsx 第 4 行 | heading=发放状态 | state=发放失败",
     ),
-    "sheet-not-household": Wording(
-        N_("{doubt}; the site counts each row as one household, so the count would be wrong"),
-        N_(
-            "Use one row per household. Merge rows for the same household, adding up their amounts, and split rows that cover several households. Grants to organisations belong in a public table: enter them in the ledger, or ask the county to add an item for them. If each row really is one household, add --row {cell}=entry"
-        ),
-        at_desk=N_(
-            "Use one row per household, and upload the file again. Merge rows for the same household, adding up their amounts, and split rows that cover several households. If each row really is one household, mark this row as a record"
-        ),
-        in_sheet=N_(
-            "Use one row per household. Merge rows for the same household, and split rows that cover several households. If each row really is one household, say so when you submit the table"
-        ),
-        example="表.xlsx 第 4 行 | cell=Sheet1:C4 | doubt=这一行和第 3 行是同一个姓名",
-    ),
     "sheet-unpaid-row": Wording(
         N_(
             "This row was left out because its amount is 0, and the site counts every row as a household that was paid"
@@ -79,30 +66,6 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         N_("If the amount is missing by mistake, fill it in"),
         NOTICE,
         example="表.xlsx 第 4 行",
-    ),
-    "sheet-debt-side": Wording(
-        N_("“{kind}” is published as {means}, but {source} says the opposite"),
-        N_(
-            "Correct the type. Use “Accounts receivable” or “Other claim” for money owed to the village, and “Loan”, “Accounts payable” or “Other debt” for money that it owes. If the type is correct, add --row {cell}=entry"
-        ),
-        at_desk=N_(
-            "Correct this cell. “Accounts receivable” and “Other claim” are for money owed to the village; the other types are for money that it owes. If the cell is correct, mark the row as a record"
-        ),
-        in_sheet=N_(
-            "Correct the type. “Accounts receivable” and “Other claim” are for money owed to the village; the other types are for money that it owes"
-        ),
-        example="表.xlsx 第 4 行 | cell=Sheet1:B4 | kind=应收款 | means=别人欠村里的 | source=上面的小标题",
-    ),
-    "sheet-party-is-village": Wording(
-        N_("The other party or the tenant is the village itself"),
-        N_(
-            "Enter the name of the other party to the transaction; if this name is correct, add --row {cell}=entry"
-        ),
-        at_desk=N_(
-            "Enter the name of the other party to the transaction; if this name is correct, mark the row as a record"
-        ),
-        in_sheet=N_("Enter the name of the other party to the transaction"),
-        example="表.xlsx 第 4 行 | cell=Sheet1:B4",
     ),
     "sheet-loan-is-claim": Wording(
         N_(

@@ -465,6 +465,28 @@ RECORDS: dict[str, Wording] = {
         AMOUNT_DOUBT,
         example="finance/2026-02.csv 第 4 行「备注」",
     ),
+    "not-household": Wording(
+        N_("{doubt}; the site counts each row as one household, so the count would be wrong"),
+        N_(
+            "Use one row per household. Merge rows for the same household, adding up their amounts, and split rows that cover several households. Grants to organisations belong in a public table, such as the ledger"
+        ),
+        TEXT_DOUBT,
+        example="subsidy/2026Q3--farmland.csv 第 4 行「户主」 | doubt=这一行写的是集体，不是农户",
+    ),
+    "debt-side": Wording(
+        N_("“{kind}” is published as {means}, but {source} says the opposite"),
+        N_(
+            "Correct the type. “Accounts receivable” and “Other claim” are for money owed to the village; the other types are for money that it owes"
+        ),
+        TEXT_DOUBT,
+        example="debts/2026Q3.csv 第 4 行「种类」 | kind=应收款 | means=别人欠村里的 | source=上面的小标题",
+    ),
+    "party-is-village": Wording(
+        N_("The other party or the tenant is the village itself"),
+        N_("Enter the name of the other party to the transaction"),
+        TEXT_DOUBT,
+        example="debts/2026Q3.csv 第 4 行「对方」",
+    ),
     "total-wrong": Wording(
         N_("This figure differs by {gap} from the value calculated from the rows"),
         N_(

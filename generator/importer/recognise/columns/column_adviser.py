@@ -12,16 +12,13 @@ from generator.check.contradictions import NOTE
 from generator.core.language import _
 from generator.importer.recognise.columns.area_units import read_areas
 from generator.importer.recognise.columns.dropped_columns import check_dropped_columns
-from generator.importer.recognise.columns.guessed_columns import (
-    take_guesses,
-    take_monthly_sum,
-)
 from generator.importer.recognise.columns.other_columns import compare_sums_in_words, village_column
 from generator.importer.recognise.columns.rate_columns import (
     doubt_amounts,
     place_monthly_sum,
     place_rates,
     settle_worded_rates,
+    take_monthly_sum,
 )
 from generator.importer.recognise.columns.rival_columns import settle_rivals
 from generator.importer.recognise.filling.list_groups import read_groups_in_addresses
@@ -34,6 +31,7 @@ from generator.importer.recognise.row_batches import RowBatches
 from generator.read.formats.cells.header_names import is_serial
 from generator.read.grids.columns.amount_parts import leave_parts_of_amount
 from generator.read.grids.columns.column_plan import BlockDraft, ColumnPlan
+from generator.read.grids.columns.proved_columns import take_proved_columns
 from generator.read.grids.columns.supplements import add_paid_supplement
 
 _HIDDEN_TOPIC = "隐藏的列"
@@ -47,16 +45,15 @@ class ColumnAdviser:
     batches: RowBatches | None = None
 
     def choose(self, draft: BlockDraft) -> Collection[int]:
-        """Choose among rivals, take guesses, and read the units of areas."""
+        """Choose among rivals, settle the rates, and read the units of areas."""
         if self.batches is not None:
             _leave_batch_columns(draft, self.batches)
         place_rates(draft)
         settle_rivals(draft)
         leave_parts_of_amount(draft)
         take_monthly_sum(draft)
-        take_guesses(draft)
         settle_worded_rates(draft)
-        place_rates(draft)  # a guess may be a rate too
+        place_rates(draft)  # a column that was mapped since may be a rate too
         place_monthly_sum(draft)
         doubt_amounts(draft)
         ask_if_proposed(draft)
@@ -67,6 +64,7 @@ class ColumnAdviser:
         """Ask about the columns and remarks that may change what a row's figures mean."""
         villages = village_column(draft) if villages is None else villages
         read_groups_in_addresses(draft)
+        take_proved_columns(draft)
         check_dropped_columns(draft)
         vocabulary = draft.vocabulary
         by_index = {label.column: label for label in draft.labels}

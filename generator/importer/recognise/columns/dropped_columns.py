@@ -20,7 +20,7 @@ from generator.importer.recognise.columns.column_sums import (
     is_in_ratio,
     sums_to,
 )
-from generator.importer.recognise.columns.guessed_columns import take_likely
+from generator.importer.recognise.columns.other_columns import take_likely
 from generator.importer.recognise.meanings.payment_states import (
     is_all_done,
     report_states,
@@ -86,7 +86,7 @@ def check_dropped_columns(draft: BlockDraft) -> None:
             report_remarks(draft, label)
         if report_states(draft, label) or is_all_done(draft, label):
             draft.leave(label, _("a status, for which the site has no column"))
-        elif may_be_field and may_be_missing(draft, label):
+        elif (may_be_field and may_be_missing(draft, label)) or _resembles_figure(draft, label):
             draft.ask_for_field(label)
         elif content := _significant_content(draft, label):
             draft.ask("sheet-column-matters", label, holds=content, **_supplement_hints(draft, label))
@@ -104,6 +104,15 @@ def check_dropped_columns(draft: BlockDraft) -> None:
             draft.say_left(label)
             if not draft.is_of_payments:
                 report_remarks(draft, label)
+
+
+def _resembles_figure(draft: BlockDraft, label: HeadingLabel) -> bool:
+    """Return whether a column of figures has the name of a missing field in its heading: 水稻种植面积."""
+    fields = draft.vocabulary.schema.fields
+    missing = [field.name for field in fields if field.is_numeric and not draft.labels_of(field.name)]
+    if draft.vocabulary.sides or not draft.cells.figures(label):
+        return False
+    return draft.vocabulary.likely(label.text, missing) is not None
 
 
 def _supplement_hints(draft: BlockDraft, label: HeadingLabel) -> dict[str, str]:
@@ -154,7 +163,9 @@ def _map_enum_column(draft: BlockDraft, label: HeadingLabel) -> None:
             fits = all(map(account_named, texts)) and not _is_one_account(draft, texts)
         elif column.role == "entity":
             fits = all(text in allowed or (column.name, text) in draft.answers.spellings for text in texts)
-            fits = fits and len(texts) > 1
+            # One body in every row may be who approved it, unless the heading says otherwise.
+            is_named = draft.vocabulary.likely(label.text, [column.name]) is not None
+            fits = fits and (len(texts) > 1 or is_named)
         else:
             # 是 and 否 answer any question, and a ledger's 科目 is not yet a category.
             fits = texts <= set(allowed) - {"是", "否"} and "科目" not in label.text

@@ -6,6 +6,9 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
 from generator.core.language import _
+from generator.core.values.finding import Finding, Place, Severity
+from generator.core.values.item import Field
+from generator.core.values.names import names_in, readers_language
 from generator.core.values.village import Village
 from generator.read.formats.cells.header_names import Vocabulary
 from generator.read.formats.cells.numerals import read_sum
@@ -20,6 +23,16 @@ from generator.read.grids.village_columns import other_village_row, village_colu
 # A column of the county or the township names offices, which keep no such table.
 _VILLAGE_KINDS = ("village", "community")
 _TEN_THOUSAND = 10_000
+
+
+def take_likely(draft: BlockDraft, label: HeadingLabel, column: Field) -> None:
+    """Map a column to a field that its heading does not name, and note that for the summary."""
+    draft.take(label, column)
+    name = names_in(readers_language()).column(column.name)
+    message = _("“{heading}” was read as “{column}”").format(heading=draft.heading(label), column=name)
+    hint = _("If that is wrong, change the heading")
+    note = Finding("sheet-column-filled", Place(draft.reporter.file), message, hint, Severity.WARNING)
+    draft.plan.findings.append(CellFinding(note, draft.reporter.sheet))
 
 
 def village_column(draft: BlockDraft) -> int | None:

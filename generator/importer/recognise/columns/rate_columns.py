@@ -13,11 +13,13 @@ from generator.core.language import _, join_list
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field
 from generator.importer.recognise.columns.column_sums import product_of, sums_of
+from generator.importer.recognise.columns.other_columns import take_likely
 from generator.read.formats.cells.counted_units import rate_units
 from generator.read.formats.cells.grid import BLANK, text_cell
 from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.units import split_rate, unit_of_heading
 from generator.read.grids.columns.column_plan import BlockDraft
+from generator.read.grids.columns.heading_hints import DEDUCTED, OTHER_TIME, OWN_COST
 from generator.read.grids.columns.payment_units import (
     is_monthly_sum,
     unit_of_quantity,
@@ -26,6 +28,11 @@ from generator.read.grids.columns.payment_units import (
 from generator.read.grids.heading.header_rows import HeadingLabel
 
 MONTHLY_ROLL = "sheet-monthly-roll"
+# Words for money that a person is paid, such as 补 (subsidy) or 救助 (relief).
+_BENEFIT = lazy_regex(
+    "[补贴]|[合小]计|[救资]助|奖|发|保障|低保|供养|[领兑拨赔]|分[红配]|工资|抚恤|慰问|享受|[打付]款|到[账帐户]|实"
+    "|(?i:(?<!un)paid|subsidy|grant|allowance|received)"
+)
 _STATED_RATE = lazy_regex("单位:?万?元([/每].{1,6})")
 # A unit in brackets that is not yuan, such as (斤) or (美元).
 _IN_KIND = lazy_regex(r"\([^()]*?(公?斤|千克|[吨担袋桶升株只件]|稻谷|[美港欧日]币|积分)")
@@ -98,6 +105,18 @@ def _is_answered(draft: BlockDraft, label: HeadingLabel, denominators: set[str])
     if draft.is_of_payments and denominators & {"月", "季"}:
         return draft.is_just_mapped(label)
     return draft.vocabulary.is_confirmed(label.upper, label.lower)
+
+
+def take_monthly_sum(draft: BlockDraft) -> None:
+    """Map a list's one monthly benefit as its rate, if no column is the rate or the amount."""
+    name = draft.vocabulary.schema.name_of("standard")
+    if not name or not draft.is_of_payments or draft.in_role("standard") or draft.in_role("amount"):
+        return
+    numeric = [label for label in draft.unplaced if draft.cells.figures(label)]
+    monthly = [label for label in numeric if is_monthly_sum(label) and _BENEFIT.search(label.text)]
+    if len(monthly) != 1 or any(words.search(monthly[0].text) for words in (OTHER_TIME, OWN_COST, DEDUCTED)):
+        return
+    take_likely(draft, monthly[0], draft.vocabulary.schema.field_named(name))
 
 
 def place_monthly_sum(draft: BlockDraft) -> None:

@@ -1,6 +1,7 @@
-"""Prevents a receivable from being imported as a payable, and the reverse.
+"""Reads who owes whom from a sheet's titles, sections and headings, which a record does not keep.
 
 A claim (债权) is a receivable, a debt (债务) a payable: the two sides. A kind is a row's category.
+``check.debt_doubts`` judges what the row itself says.
 """
 
 from __future__ import annotations
@@ -8,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
+from generator.check.debt_doubts import DEBT_SIDE, IS_CLAIM, OTHER_CLAIM, lists_debts, side_facts
 from generator.core.language import _
 from generator.core.values.item import Field
 from generator.importer.recognise.item_reading import ItemReading
@@ -15,22 +17,11 @@ from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.columns.debt_columns import DEBT_CATEGORIES
 from generator.read.grids.row_data.row_records import Record
 
-# Two kinds (loan, other claim) and three columns (other party, kind, tenant) of the schemas.
 _LOAN = "借款"
-_OTHER_CLAIM = "其他债权"
-_OTHER_PARTY = "对方"
 _KIND = "种类"
-_TENANT = "承包方"
-_VILLAGE_BODY = re.compile("(?:村?民?委员?会|居民?委员?会|村?集体|村部)?")
-_IS_CLAIM = {"应收款": True, _OTHER_CLAIM: True, _LOAN: False, "应付款": False, "其他债务": False}
 _SIDE = re.compile("(债权|债务)([人方户]|单位)?")
 _OTHER_SIDE = {"债权": "债务", "债务": "债权"}
 _DIRECTION_HEADING = re.compile("方向|借.?贷|债权.?债务|应收.?应付|性质")
-_ANY_HEADING = re.compile("")
-# Words that say the village lent the money, such as 借出 or 向本村借.
-_LENT = re.compile(
-    "借给(?!本?村(?!民)|集体)|借出|出借|[借预]支|借走|[欠借]用?本?村(?!民)|[向从找]本?村(?!民).{0,3}借"
-)
 _PARTY = re.compile("(?:欠款|借款|债务|债权|出借|贷款)[人户方]")
 _DEBTOR = re.compile("^(?:欠款|借款|债务)[人户方]$")
 _CREDITOR = re.compile("^(?:债权|借出|出借)")
@@ -47,47 +38,31 @@ def settle_debt_sides(reading: ItemReading) -> Iterator[CellFinding]:
     schema = reading.item.schema
     village = reading.answers.village.name if reading.answers.village else ""
     kind = schema.name_of("category")
-    if kind is None or _OTHER_CLAIM not in schema.field_named(kind).constraints.get("enum", ()):
+    if kind is None or not lists_debts(schema):
         return
     for record in reading.records:
         word = record.cells.get(kind, "")
-        if word not in _IS_CLAIM or record.row in reading.answered:
-            continue
-        if village and record.cells.get(_OTHER_PARTY) in (village, "本村"):
-            yield reading.ask("sheet-party-is-village", record, _OTHER_PARTY)
+        if word not in IS_CLAIM or record.row in reading.answered:
             continue
         row_key = (record.row, reading.plan.blocks[record.block].first)
         section = reading.plan.label_values.get(row_key, {}).get(kind, "")
-        if word == _LOAN and _IS_CLAIM.get(section):
+        if word == _LOAN and IS_CLAIM.get(section):
             # 借款 is the word for money lent as well as borrowed.
-            word = record.cells[kind] = _OTHER_CLAIM
+            word = record.cells[kind] = OTHER_CLAIM
             yield reading.ask("sheet-loan-is-claim", record, kind)
         sides = (
             *_side_evidence(reading, record, section),
             *_sides_from_village_name(reading, record, village),
         )
-        if source := next((text for text, is_claim in sides if is_claim != _IS_CLAIM[word]), ""):
-            means = _("money owed to the village") if _IS_CLAIM[word] else _("money the village owes")
-            yield reading.ask("sheet-debt-side", record, kind, kind=word, means=means, source=source)
-
-
-def ask_about_tenants(reading: ItemReading) -> Iterator[CellFinding]:
-    """Ask about each contract in which the village itself rents: its rent would be published as income."""
-    village = reading.answers.village.name if reading.answers.village else ""
-    if not village or reading.options.keeps_plain:
-        return
-    for record in reading.records:
-        tenant = record.cells.get(_TENANT, "").removeprefix(village).removeprefix("本村")
-        is_itself = record.cells.get(_TENANT) and _VILLAGE_BODY.fullmatch(tenant)
-        if is_itself and record.row not in reading.answered:
-            yield reading.ask("sheet-party-is-village", record, _TENANT)
+        if source := next((text for text, is_claim in sides if is_claim != IS_CLAIM[word]), ""):
+            yield reading.ask(DEBT_SIDE, record, kind, **side_facts(word, source))
 
 
 def side_of_debt(kind: str) -> str:
     """Return whether a kind is a claim or a debt of the village, in a word; "" for any other kind."""
-    if kind not in _IS_CLAIM:
+    if kind not in IS_CLAIM:
         return ""
-    return _("Claims") if _IS_CLAIM[kind] else _("Debts")
+    return _("Claims") if IS_CLAIM[kind] else _("Debts")
 
 
 def kind_by_side(column: Field, titles: Sequence[str]) -> str:
@@ -122,16 +97,14 @@ def _side_evidence(reading: ItemReading, record: Record, section: str) -> Iterat
     for text in reading.texts(record, _DIRECTION_HEADING).values():
         if text in _DIRECTIONS:
             yield _("“{word}” in this row").format(word=text), _DIRECTIONS[text]
-    if lent := _LENT.search(" ".join(reading.texts(record, _ANY_HEADING).values())):
-        yield _("“{word}” in this row").format(word=lent[0]), True
     debtors = {
         bool(_DEBTOR.search(label.text)) for label, text in reading.texts(record, _PARTY).items() if text
     }
     if debtors == {True}:
         yield _("heading"), True
     named = _sides_named(reading.titles)
-    if section in _IS_CLAIM:
-        yield _("the section label above"), _IS_CLAIM[section]
+    if section in IS_CLAIM:
+        yield _("the section label above"), IS_CLAIM[section]
     elif len(named) == 1:
         yield _("Title"), _DIRECTIONS[named[0]]
     elif record.block and _KIND in record.added.values():

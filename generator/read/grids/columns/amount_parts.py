@@ -5,7 +5,10 @@ For example, a county's share of 300 and a township's share of 200 only break do
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from generator.core.language import _
+from generator.read.formats.cells.normalise_label import folded
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.heading_hints import (
     DEDUCTED,
@@ -34,7 +37,7 @@ def leave_parts_of_amount(draft: BlockDraft) -> None:
     # A sum that includes a deduction or the household's own share is not what the household received.
     if any(words.search(label.text) for label in parts for words in (DEDUCTED, OTHER_TIME, OWN_COST, PAID)):
         return
-    if not draft.answers.is_published and any(_is_other_payment(draft, label) for label in parts):
+    if not draft.answers.is_published and _are_several_payments(draft, parts):
         return
     stated = draft.cells.figures(total)
     columns = [draft.cells.figures(label) for label in parts]
@@ -48,10 +51,16 @@ def leave_parts_of_amount(draft: BlockDraft) -> None:
         draft.leave(label, _("The figure of one part only, while the amount is the sum of several"))
 
 
-def _is_other_payment(draft: BlockDraft, label: HeadingLabel) -> bool:
-    """Return whether a column's money is still to be paid, or belongs to another period or scheme."""
-    item = draft.answers.item
-    schemes = [name for name in item.schemes.values() if name in label.text] if item else []
-    if schemes and not any(name in title for name in schemes for title in draft.above):
+def _are_several_payments(draft: BlockDraft, parts: Sequence[HeadingLabel]) -> bool:
+    """Return whether any of the columns is still to be paid, or belongs to another period or scheme."""
+    if any(PROPOSED.search(label.text) or not may_be_part(draft, label) for label in parts):
         return True
-    return bool(PROPOSED.search(label.text)) or not may_be_part(draft, label)
+    headings = [folded(label.written) for label in parts]
+    schemes = set(map(folded, draft.vocabulary.schema.rows.schemes))
+    named = {scheme for scheme in schemes if any(scheme in heading for heading in headings)}
+    if len(named) != 1:
+        return bool(named)
+    # A scheme is the list's own if a title names it, or if every part does.
+    scheme = named.pop()
+    is_titled = any(scheme in folded(title) for title in draft.above)
+    return not is_titled and not all(scheme in heading for heading in headings)

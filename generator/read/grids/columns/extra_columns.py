@@ -32,6 +32,7 @@ from generator.read.formats.cells.units import measure_in, money_factor
 from generator.read.formats.money.currencies import is_foreign_currency
 from generator.read.grids.account_words import spelt_category
 from generator.read.grids.columns.column_contents import figure_in
+from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.heading_hints import COUNTER_ACCOUNT, holds_money
 from generator.read.grids.columns.single_amount import mark_of
 from generator.read.grids.columns.state_words import questions_payment
@@ -91,6 +92,21 @@ def extra_findings(
         names = list(dict.fromkeys(extra.shown for extra in left_off))
         listed = join_list(names[:_MOST_NAMED]) + ("…" if names[_MOST_NAMED:] else "")
         yield Finding.of("extra-unshown", left_off[0].place, names=listed)
+
+
+def unmapped_findings(draft: BlockDraft) -> list[Finding]:
+    """Return the ``extra_findings`` about the columns of a table that are still undecided."""
+    extras = [_extra(draft, label) for label in draft.unplaced]
+    present = {column.field.name for column in draft.columns} | draft.supplied
+    return list(extra_findings(extras, draft.vocabulary.schema, present, of_persons=draft.reporter.hides_all))
+
+
+def _extra(draft: BlockDraft, label: HeadingLabel) -> Extra:
+    # In a list of persons an unknown heading may be somebody's name, so refer to the column by position.
+    name = None if draft.reporter.hides_all else draft.heading(label)
+    shown = name or _("column {position}").format(position=label.column + 1)
+    place = Place(draft.reporter.file, draft.table.heading.row + 1, name)
+    return Extra(label.text, shown, place, list(draft.cells.written(label).values()))
 
 
 def _holds_accounts(name: str, texts: Sequence[str], schema: TableSchema) -> bool:

@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Collection, Mapping
 
-from generator.core.language import _
 from generator.core.values.entry_mark import has_mark
-from generator.core.values.finding import Finding, Place
 from generator.core.values.item import Field
 from generator.core.values.village import Village
 from generator.read.formats.cells.amounts import is_money
@@ -19,8 +17,8 @@ from generator.read.grids.cell_findings import CellFinding
 from generator.read.grids.columns.amount_parts import leave_parts_of_amount
 from generator.read.grids.columns.column_contents import take_turns
 from generator.read.grids.columns.column_plan import BlockDraft, ColumnPlan
-from generator.read.grids.columns.extra_columns import Extra, extra_findings
-from generator.read.grids.columns.proved_columns import take_dates, take_money, take_summaries
+from generator.read.grids.columns.extra_columns import unmapped_findings
+from generator.read.grids.columns.proved_columns import take_proved_columns
 from generator.read.grids.columns.single_amount import mark_of
 from generator.read.grids.columns.state_words import status_reader
 from generator.read.grids.heading.header_rows import HeadingLabel, MappedColumn
@@ -70,12 +68,7 @@ class NamedColumns:
             _take_for_absent(draft, label)
         for label in (heading for heading in draft.labels if heading.column == villages):
             self._compare_village(draft, label)
-        if draft.vocabulary.sides:
-            take_dates(draft)
-            take_summaries(draft)
-            # A column that can safely be ignored stays ignored, so that published tables read the same.
-            if any(finding.is_error for finding in _unmapped_findings(draft)):
-                take_money(draft)
+        take_proved_columns(draft)
         # Blank the unmapped columns. A row without a summary is labelled by its first text, which must not be
         # the name of the person who handled the payment.
         left_out = [
@@ -87,7 +80,7 @@ class NamedColumns:
             for row, text in draft.cells.texts(label).items()
             if not balance_role(text)
         }
-        draft.plan.findings += map(CellFinding, _unmapped_findings(draft))
+        draft.plan.findings += map(CellFinding, unmapped_findings(draft))
         if not draft.plan.findings:
             _name_entries_by_category(draft)
         for label in left_out:
@@ -173,20 +166,6 @@ def _report_unpaid(draft: BlockDraft, label: HeadingLabel) -> None:
             continue
         if any(draft.cells.figures(heading).get(row) for heading in money):
             draft.report("row-unpaid", row, label.column)
-
-
-def _unmapped_findings(draft: BlockDraft) -> list[Finding]:
-    extras = [_extra(draft, label) for label in draft.unplaced]
-    present = {column.field.name for column in draft.columns} | draft.supplied
-    return list(extra_findings(extras, draft.vocabulary.schema, present, of_persons=draft.reporter.hides_all))
-
-
-def _extra(draft: BlockDraft, label: HeadingLabel) -> Extra:
-    # In a list of persons an unknown heading may be somebody's name, so refer to the column by position.
-    name = None if draft.reporter.hides_all else draft.heading(label)
-    shown = name or _("column {position}").format(position=label.column + 1)
-    place = Place(draft.reporter.file, draft.table.heading.row + 1, name)
-    return Extra(label.text, shown, place, list(draft.cells.written(label).values()))
 
 
 def _choose_among(draft: BlockDraft, field: Field) -> None:

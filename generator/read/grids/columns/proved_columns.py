@@ -1,4 +1,4 @@
-"""Maps the columns of a committed ledger whose headings are unknown, where their cells prove what they are.
+"""Maps the columns of a ledger whose headings are unknown, where their cells prove what they are.
 
 ``draft`` is the column mapping in progress.
 """
@@ -15,7 +15,7 @@ from generator.read.formats.cells.header_names import side_in
 from generator.read.formats.cells.row_words import Role, proposed_role
 from generator.read.formats.money.currencies import split_at_currencies
 from generator.read.grids.columns.column_plan import BlockDraft
-from generator.read.grids.columns.extra_columns import is_about_persons
+from generator.read.grids.columns.extra_columns import is_about_persons, unmapped_findings
 from generator.read.grids.heading.header_rows import HeadingLabel
 
 _MONEY_ROLES = ("income", "expense", "balance")
@@ -24,13 +24,24 @@ _MOST_CANDIDATES = 6
 _OTHER_FIGURES = lazy_regex(r"[应欠未债借贷万千百亿]|预算|计划|[A-Za-z]|\((?!元\))")
 
 
-def take_dates(draft: BlockDraft) -> None:
+def take_proved_columns(draft: BlockDraft) -> None:
+    """Map a ledger's dates, descriptions and amounts by their cells, for commits and imports alike."""
+    if not draft.vocabulary.sides:
+        return
+    _take_dates(draft)
+    _take_summaries(draft)
+    # A column that can safely be ignored stays ignored, so that published tables read the same.
+    if any(finding.is_error for finding in unmapped_findings(draft)):
+        _take_money(draft)
+
+
+def _take_dates(draft: BlockDraft) -> None:
     """Map the only column that holds dates of the file's period, if no heading names the date."""
     if _is_missing(draft, "date"):
         _take_only(draft, "date", [label for label in draft.unplaced if _holds_dates(draft, label)])
 
 
-def take_summaries(draft: BlockDraft) -> None:
+def _take_summaries(draft: BlockDraft) -> None:
     """Map the only column that names the opening balance, if there is neither a summary nor a category."""
     if not _is_missing(draft, "lead") or draft.in_role("category"):
         return
@@ -38,7 +49,7 @@ def take_summaries(draft: BlockDraft) -> None:
     _take_only(draft, "lead", [label for label in labels if _opening_row(draft, label) is not None])
 
 
-def take_money(draft: BlockDraft) -> None:
+def _take_money(draft: BlockDraft) -> None:
     """Map money in, money out and the balance, if just one choice of columns explains every balance."""
     lead = draft.in_role("lead")
     opening = _opening_row(draft, lead) if lead else None

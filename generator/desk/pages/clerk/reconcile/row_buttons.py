@@ -27,8 +27,8 @@ ALLOWED_ANSWERS = {
     "sheet-note-meaning": (Role.OTHER,),
     "sheet-total-name": (Role.TOTAL,),
     "remark-differs": (Role.ENTRY,),
-    "sheet-party-is-village": (Role.ENTRY,),
-    "sheet-debt-side": (Role.ENTRY, Role.OTHER),
+    "party-is-village": (Role.ENTRY,),
+    "debt-side": (Role.ENTRY, Role.OTHER),
 }
 
 
