@@ -7,6 +7,7 @@ from collections.abc import Callable, Mapping, Sequence
 from itertools import pairwise
 
 from generator.core.system.lazy_regex import lazy_regex
+from generator.privacy.extractors.json_text import split_objects, unescaped
 from generator.read.formats.text_piece import IsClean, never_clean
 
 # The start of a fragment that is scanned by itself: a table row, a paragraph, a menu entry.
@@ -85,6 +86,15 @@ class CleanTextCache:
             start = number + 1
         return "".join(kept)
 
+    def suspicious_objects(self, text: str) -> str:
+        """Return JSON without the objects that the prefilter rules out, keeping its line numbers."""
+        parts = split_objects(text)
+        distinct = list(dict.fromkeys(parts))
+        # The brace keeps the end of one object apart from the start of the next.
+        plain = [_TABLE_HASH.sub("", unescaped(part)) + "{" for part in distinct]
+        kept = {distinct[number] for number in self._suspicious(dict(enumerate(plain)))}
+        return "{".join([part if part in kept else "\n" * part.count("\n") for part in parts])
+
     def _tables(self, fragments: Sequence[str]) -> tuple[set[int], set[int]]:
         """Return the fragments that open or head a table, and the rows below a heading like 年龄.
 
@@ -114,7 +124,9 @@ class CleanTextCache:
             batch = numbers[start : start + _BATCH_SIZE]
             if self._prefilter("".join([fragments[number] for number in batch])):
                 suspicious += [number for number in batch if self._prefilter(fragments[number])] or batch
-        if suspicious or len(numbers) <= _BATCH_SIZE:
+        # No number continues into a fragment that begins with a tag, so such groups need no joint test.
+        later_starts = (fragments[number] for number in numbers[_BATCH_SIZE::_BATCH_SIZE])
+        if suspicious or all(fragment.startswith("<") for fragment in later_starts):
             return suspicious
         return numbers if self._prefilter("".join(fragments.values())) else ()
 

@@ -106,6 +106,8 @@ def _unscanned_text(
     elif _suffix(name) in _MARKUP:
         yield from extract_text(name, cache.unscanned(text), parse_yaml)
     elif cache.may_hold(text, _suffix(name)):
+        if _suffix(name) in _JSON:
+            text = cache.suspicious_objects(text)
         yield from extract_text(name, text, parse_yaml, cache.is_clean)
 
 
@@ -163,12 +165,13 @@ class _FileExtractor:
         yield from with_location("member", self.read(name.removesuffix(".gz"), inside, depth + 1))
 
     def _text(self, name: str, content: bytes) -> Iterator[Extracted]:
-        texts = searchable_texts(content)
+        possible = possible_readings(content)
+        texts = searchable_texts(content, possible)
         if not texts:
             yield unreadable(FORMAT)
             yield from raw_runs(content)
         # No encoding decodes the whole file.
-        elif not possible_readings(content):
+        elif not possible:
             yield unreadable(ENCODING)
             yield from _lines_of_damaged(texts)
         elif len(texts) == 1:

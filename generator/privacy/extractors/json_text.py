@@ -30,18 +30,21 @@ def unescaped(text: str) -> str:
     return _ESCAPE.sub(_unescape_match, text) if "\\" in text else text
 
 
+def split_objects(text: str) -> list[str]:
+    """Return the parts of JSON that can be judged alone, each without the "{" that precedes it."""
+    try:
+        json.loads(text)
+    except (ValueError, RecursionError):
+        return [text]
+    return _OBJECT_START.split(text)
+
+
 def without_repeats(text: str, is_suspicious: Callable[[str], bool]) -> str:
     """Return JSON without the repeats of harmless objects, keeping its line numbers.
 
     A data package repeats a schema for each of its tables.
     """
-    parts = _OBJECT_START.split(text)
-    if len(set(parts)) == len(parts):
-        return text
-    try:
-        json.loads(text)
-    except (ValueError, RecursionError):
-        return text
+    parts = split_objects(text)
     repeated = (part for part, count in Counter(parts).items() if count > 1)
     harmless = {part for part in repeated if not is_suspicious(unescaped(part))}
     seen: set[str] = set()

@@ -91,12 +91,13 @@ def possible_readings(content: bytes) -> tuple[Decoded, ...]:
     return tuple(dict.fromkeys(map(_without_long_tail, possible)))
 
 
-def searchable_texts(content: bytes) -> list[str]:
+def searchable_texts(content: bytes, possible: tuple[Decoded, ...] = ()) -> list[str]:
     """Return every text that a file may hold, for a search for personal data; none if it is binary.
 
-    These are its ``possible_readings``, or else what each encoding makes of the bytes that it can read.
+    These are its ``possible_readings``, which a caller may have already, or else what each encoding makes of
+    the bytes that it can read.
     """
-    texts = [reading.text for reading in possible_readings(content)]
+    texts = [reading.text for reading in possible or possible_readings(content)]
     if not texts and not _is_binary(content[:_CONTROL_SAMPLE].decode("latin-1")):
         texts = [content.decode(encoding, "replace") for encoding in (UTF_8, *CODE_PAGES)]
     return [text for text in texts if not _is_binary(text)]
