@@ -7,7 +7,7 @@ from itertools import product
 from pathlib import Path
 
 from generator.privacy.detectors.prefilter import may_block
-from generator.privacy.scan.scan_folder import scan_output, scan_path
+from generator.privacy.scan.scan_folder import scan_entries, scan_output, scan_path
 
 MOBILE = "13912345670"
 
@@ -32,6 +32,32 @@ def test_each_repeat_of_an_object_with_a_leak_is_reported_at_its_line(tmp_path: 
     text = "[" + ",\n".join(json.dumps(entry, ensure_ascii=False) for entry in objects) + "]"
 
     assert leak_places(tmp_path, {"a.json": text}) == [("a.json", 2), ("a.json", 4), ("a.json", 6)]
+
+
+def test_an_escaped_number_is_found_among_harmless_objects(tmp_path: Path):
+    objects = [{"name": f"第{number}段"} for number in range(30)]
+    objects[20] = {"note": f"{MOBILE[:3]}\n{MOBILE[3:7]}\n{MOBILE[7:]}"}
+    objects[2] = {"name": "电话费"}
+    text = "[" + ",\n".join(json.dumps(entry, ensure_ascii=False) for entry in objects) + "]"
+
+    assert leak_places(tmp_path, {"a.json": text}) == [("a.json", 21)]
+
+
+def test_a_source_with_an_office_s_number_is_scanned_again_for_other_offices(tmp_path: Path):
+    named = [(tmp_path / name, name) for name in ("a.yaml", "b.yaml")]
+    for number, (path, _name) in enumerate(named):
+        path.write_text(f"序号: {number}\n电话: {MOBILE}\n", "utf-8")
+
+    assert scan_entries(named, offices=frozenset({MOBILE})) == []
+    assert [leak.file for leak in scan_entries(named)] == ["a.yaml", "b.yaml"]
+
+
+def test_a_clean_source_is_scanned_again_once_it_changes(tmp_path: Path):
+    (tmp_path / "a.txt").write_text("电话 无", "utf-8")
+    assert list(scan_path(tmp_path)) == []
+
+    (tmp_path / "a.txt").write_text(f"电话 {MOBILE}", "utf-8")
+    assert [leak.kind for leak in scan_path(tmp_path)] == ["mobile"]
 
 
 def test_a_repeated_row_is_judged_again_under_another_heading(tmp_path: Path):

@@ -34,6 +34,7 @@ from generator.read.formats.text_piece import (
     Notice,
     Piece,
     PieceRow,
+    ReadingLimits,
     joined,
 )
 
@@ -48,8 +49,9 @@ _OF_AUTHORS = re.compile(
 # and a wheel holds a version of this program, whose manual quotes made-up examples.
 _WRITTEN_BY_US = re.compile(rf"(?:.*/)?(?:{LOG}|{PURGES}/[^/]+\.json|[^/]+\.whl)")
 _MAX_CLEAN_HASHES = 100_000
-# The offices' numbers and the SHA-256 of each schema in which this process found neither a leak nor a mask.
-_clean_schemas: set[tuple[frozenset[str], bytes]] = set()
+# The name, reading limits and SHA-256 of each file in which this process found no leak, no mask and no
+# office's number. Such a file is clean in any village, so a deployment's build need not scan it again.
+_clean_sources: set[tuple[str, ReadingLimits, bytes]] = set()
 
 
 class LeakScanner:
@@ -69,7 +71,8 @@ class LeakScanner:
         self._offices = offices
         self._prefilter = prefilter
         self.unseen = 0
-        self._masked = 0
+        # Counts the texts with a hit or a mask, including the hits that an office's number explains.
+        self._noted = 0
         self._styles: MaskStyles[Leak] = MaskStyles()
         self._clean_hashes = set() if clean is None else clean
         # Every file repeats the same headings.
@@ -116,8 +119,9 @@ class LeakScanner:
         if len(self._clean_hashes) > _MAX_CLEAN_HASHES:
             self._clean_hashes.clear()
         for piece in raw:
-            if not piece.is_raw and not may_need_mask(piece.text):
+            if not (piece.is_raw or may_need_mask(piece.text)) or not detect(piece.text):
                 continue
+            self._noted += 1
             for hit in detect(piece.text, offices=self._offices):
                 key = (hit.kind, _matched_value(piece, hit))
                 # In raw bytes words occur by chance, so only whole identifiers count.
@@ -131,17 +135,23 @@ class LeakScanner:
             return [leak for leak in leaks if leak.kind != CONTACT]
         return leaks
 
-    def scan_schema(
-        self, file: str, content: bytes, extracts: Iterable[Extracted], *, is_content: bool
+    def scan_source(
+        self,
+        file: str,
+        content: bytes,
+        extracts: Iterable[Extracted],
+        limits: ReadingLimits,
+        *,
+        is_content: bool,
     ) -> list[Leak]:
-        """Scan a schema as ``scan`` does. Clean content is remembered, because every build scans it again."""
-        key = (self._offices, hashlib.sha256(content).digest())
-        before = (self.unseen, self._masked)
-        if key in _clean_schemas or is_shipped_schema(file, content):
+        """Scan a file as ``scan`` does, unless this process has found the same file clean before."""
+        key = (file, limits, hashlib.sha256(content).digest())
+        before = (self.unseen, self._noted)
+        if key in _clean_sources or is_shipped_schema(file, content):
             return []
         leaks = self.scan(file, extracts, is_content=is_content)
-        if not leaks and (self.unseen, self._masked) == before:
-            _clean_schemas.add(key)
+        if not leaks and (self.unseen, self._noted) == before and len(_clean_sources) < _MAX_CLEAN_HASHES:
+            _clean_sources.add(key)
         return leaks
 
     def refuse_unopened(self, file: str, where: str | None = None) -> Leak:
@@ -185,13 +195,13 @@ class LeakScanner:
         reported: set[tuple[str, str]],
         is_new: IsNew,
     ) -> bool:
-        """Add the leaks in a piece or a row to ``leaks``; return whether it has a leak or a mask."""
+        """Add the leaks in a piece or a row to ``leaks``; return whether it has a hit or a mask."""
         if self._prefilter is not None and not self._prefilter(_as_table(extracted)):
             return False
-        has_hits = False
+        # The offices only excuse hits, so a text that has none without them is clean in every village.
+        has_hits = any(hits_in(extracted))
         titles = extracted.titles if isinstance(extracted, PieceRow) else ()
-        for piece, hit in hits_in(extracted, self._offices):
-            has_hits = True
+        for piece, hit in hits_in(extracted, self._offices) if has_hits else ():
             key = (hit.kind, _matched_value(piece, hit))
             # A name in a title is found again with every row that states a fact.
             if piece in titles and key in reported:
@@ -206,7 +216,7 @@ class LeakScanner:
         is_masked = self._collect_masks(
             redacted_path, extracted.pieces if isinstance(extracted, PieceRow) else (extracted,)
         )
-        self._masked += is_masked
+        self._noted += is_masked or has_hits
         return is_masked or has_hits
 
     def _judged(self, file: str, piece: Piece, hit: Match, is_new: IsNew) -> Leak:

@@ -35,7 +35,6 @@ from generator.privacy.scan.admission.admit_file import Admission
 from generator.privacy.scan.admission.county_layout import CountyLayout, is_setup
 from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.refused_files import refusals
-from generator.privacy.scan.shipped_schemas import is_schema_path
 from generator.privacy.scan.tally import Tally
 from generator.read.folders.find_files import FolderEntries, VillageFiles, sorted_entries
 from generator.read.folders.source_file import SourceFile
@@ -237,13 +236,13 @@ def _scan(
             leaks += (
                 leak._replace(file=scanner.shown(entry.display_path)) for leak in picture_leaks[entry.path]
             )
-        elif not site_filter and _is_schema(entry) and (content := _read(entry.path, limits)) is not None:
-            name = entry.display_path
-            extracts = read_file(_name(entry.path), content, limits)
-            leaks += scanner.scan_schema(name, content, extracts, is_content=context.holds(name))
         else:
-            pieces = _extract(entry, sources.get(entry.path), limits, clean_cache)
-            leaks += scanner.scan(entry.display_path, pieces, is_content=context.holds(entry.display_path))
+            name = entry.display_path
+            content, extracts = _extract(entry, sources.get(entry.path), limits, clean_cache)
+            if content is None or site_filter:
+                leaks += scanner.scan(name, extracts, is_content=context.holds(name))
+            else:
+                leaks += scanner.scan_source(name, content, extracts, limits, is_content=context.holds(name))
         tally.count(leaks)
         if clean_cache is not None:
             clean_cache.settle(is_clean=not leaks)
@@ -254,16 +253,16 @@ def _scan(
 
 def _extract(
     entry: _Entry, source: SourceFile | None, limits: ReadingLimits, clean_cache: CleanTextCache | None
-) -> Iterable[Extracted]:
+) -> tuple[bytes | None, Iterable[Extracted]]:
+    """Return the bytes of a file, or None if it is unreadable, and its pieces, which are extracted lazily."""
     if entry.problem:
-        return [unreadable(entry.problem)]
-    if entry.content is not None:
-        return read_file(_name(entry.path), entry.content, limits, clean_texts=clean_cache)
+        return None, [unreadable(entry.problem)]
     if source is not None and isinstance(content := source.read(), bytes):
-        return read_file(source.name, content, limits, parse_yaml=source.parse_yaml)
-    if (stored := _read(entry.path, limits)) is None:
-        return [unreadable(DAMAGED)]
-    return read_file(_name(entry.path), stored, limits, clean_texts=clean_cache)
+        return content, read_file(source.name, content, limits, parse_yaml=source.parse_yaml)
+    stored = _read(entry.path, limits) if entry.content is None else entry.content
+    if stored is None:
+        return None, [unreadable(DAMAGED)]
+    return stored, read_file(_name(entry.path), stored, limits, clean_texts=clean_cache)
 
 
 def _limited(entry: _Entry, limits: ReadingLimits, of_records: ReadLimits) -> _Entry:
@@ -285,10 +284,6 @@ def _read(path: str, limits: ReadingLimits) -> bytes | None:
             return file.read(limits.file_bytes + 1) if is_huge else file.read()
     except OSError:
         return None
-
-
-def _is_schema(entry: _Entry) -> bool:
-    return not entry.problem and is_schema_path(entry.display_path)
 
 
 def _entries(path: Path, exclude: Sequence[str]) -> Iterator[_Entry]:
