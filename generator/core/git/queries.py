@@ -5,7 +5,7 @@ A "display path" is a path as error messages show it. ``display_path`` is that o
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
@@ -174,9 +174,8 @@ def blob_at(root: Path, commit: str, path: str) -> str | None:
     return _hook_output(root, "rev-parse", "--verify", "--quiet", "--end-of-options", f"{commit}:{path}")
 
 
-def files_before(root: Path, added: AddedBlob) -> list[tuple[str, str]]:
+def files_before(root: Path, added: AddedBlob, parents: Sequence[str]) -> list[tuple[str, str]]:
     """Return path and blob of what a file's path held before its commit, and of the files that it deleted."""
-    parents = _parents_of(root, added)
     files = [(added.path, blob) for parent in parents if (blob := blob_at(root, parent, added.path))]
     for parent in parents:
         command = ["diff-index", "--cached", parent]
@@ -190,16 +189,15 @@ def files_before(root: Path, added: AddedBlob) -> list[tuple[str, str]]:
     return files
 
 
-def files_beside(root: Path, added: AddedBlob) -> Iterator[tuple[str, str]]:
+def files_beside(root: Path, added: AddedBlob, parents: Sequence[str]) -> Iterator[tuple[str, str]]:
     """Yield path and blob of all that a file's folder held before its commit."""
     folder = added.path.rpartition("/")[0]
-    for parent in _parents_of(root, added) if folder else ():
+    for parent in parents if folder else ():
         yield from list_files_at(root, parent, folder)
 
 
-def folder_before(root: Path, added: AddedBlob) -> str:
+def folder_before(root: Path, added: AddedBlob, parents: Sequence[str]) -> str:
     """Return the innermost folder of a file's path that existed before its commit; "" for the top."""
-    parents = _parents_of(root, added)
     folder = added.path.rpartition("/")[0]
     while folder:
         if any(
@@ -210,7 +208,8 @@ def folder_before(root: Path, added: AddedBlob) -> str:
     return folder
 
 
-def _parents_of(root: Path, added: AddedBlob) -> list[str]:
+def parents_of(root: Path, added: AddedBlob) -> list[str]:
+    """Return the parents of a file's commit, or of the next commit if the file is only staged."""
     if added.commit:
         return (_hook_output(root, "rev-parse", f"{added.commit}^@") or "").split()
     heads = (_hook_output(root, "rev-parse", "--verify", "--quiet", name) for name in ("HEAD", "MERGE_HEAD"))

@@ -28,6 +28,7 @@ from generator.core.git.queries import (
     list_named_files,
     list_refs,
     list_staged,
+    parents_of,
     refs_without,
     resolve_commit,
 )
@@ -390,12 +391,15 @@ def _new_in(root: Path, change: AddedBlob, is_coming: _IsIncoming) -> IsNew:
 
 def _replaced_by(root: Path, change: AddedBlob) -> Iterator[tuple[str, bytes]]:
     """Yield the paths and bytes of the files whose rows a change may have, and of its existing folder."""
-    parts = (file for file in files_beside(root, change) if is_part_of_same_record(change.path, file[0]))
-    files = list(dict.fromkeys((*files_before(root, change), *parts)))
+    parents = parents_of(root, change)
+    parts = (
+        file for file in files_beside(root, change, parents) if is_part_of_same_record(change.path, file[0])
+    )
+    files = list(dict.fromkeys((*files_before(root, change, parents), *parts)))
     contents = _bytes_of(root, [blob for _path, blob in files])
     for (path, _blob), content in zip(files, contents, strict=True):
         yield printable(path), content or b""
-    yield printable(folder_before(root, change)), b""
+    yield printable(folder_before(root, change, parents)), b""
 
 
 def _scan_messages(
