@@ -135,4 +135,6 @@ def expire(root: Path, as_of: date | None, dry_run: bool) -> None:
 @root_option
 def withhold(site: Path, root: Path) -> None:
     """Remove the files that show persons from SITE, since a copy of it may outlive their display."""
-    withhold_lists(site, root, TERMINAL)
+    from generator.core.config.county_config import load_config
+
+    withhold_lists(site, load_config(root), TERMINAL)

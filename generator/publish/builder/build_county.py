@@ -89,6 +89,7 @@ def run_build(
     today: date | None = None,
     has_audit_site: bool = True,
     is_audit_next: bool = False,
+    has_closed_pages: bool = True,
     first_pages: Callable[[Iterable[str]], None] | None = None,
 ) -> BuildReport:
     """Build all sites of the county at ``root`` for the date ``as_of``; raises SetupError.
@@ -102,7 +103,7 @@ def run_build(
     published, whatever ``as_of`` says. If ``has_audit_site`` is False, the audit site and its red flags are
     left out. ``is_audit_next`` says that a build with them follows the publication.
 
-    A preview with one worker passes ``first_pages``; ``BuildContext`` explains it.
+    A preview with one worker passes ``first_pages``. ``BuildContext`` explains it, and ``has_closed_pages``.
     """
 
     def run_steps() -> BuildReport:
@@ -124,6 +125,7 @@ def run_build(
                 program=program,
                 has_audit_site=has_audit_site,
                 is_audit_next=is_audit_next,
+                has_closed_pages=has_closed_pages,
             )
             if not build.finds_leaks_beside_villages():
                 log_step(_("Finding the villages that changed"))
@@ -178,6 +180,7 @@ class _Build:
         program: ProgramState,
         has_audit_site: bool,
         is_audit_next: bool,
+        has_closed_pages: bool,
     ) -> None:
         """Load the configuration and list the villages, while git looks for changes in the background."""
         self._paths = paths
@@ -205,6 +208,7 @@ class _Build:
             self._county.townships,
             has_audit_site=has_audit_site,
             is_audit_next=is_audit_next,
+            has_closed_pages=has_closed_pages,
             audit_step=audit_step,
         )
         if today != day and not config.settings.is_demo:

@@ -41,6 +41,8 @@ class BuildContext:
     is_audit_next: bool = field(default=False, kw_only=True)
     # True if the pages on disk were just verified against their manifests, and need no second hashing.
     are_pages_hashed: bool = field(default=False, kw_only=True)
+    # Whether each list of persons gets the page that replaces it in a release that is kept past its display.
+    has_closed_pages: bool = field(default=True, kw_only=True)
     audit_step: AuditStep = field(kw_only=True)
     # If this is given, a village's home page and the page of the record that was saved last are written
     # before its other pages, and their paths are passed to this function.
@@ -52,6 +54,8 @@ class BuildContext:
         setup = f"{self.setup} {UNREACHED}" if self.config.are_lists_unreached else self.setup
         if decisions := noted_decisions(self.config.root):
             setup = f"{setup} {decisions}"
+        if not self.has_closed_pages:
+            setup = f"{setup} without closed pages"
         return f"{setup} {self.today}" if self.today else setup
 
     @property

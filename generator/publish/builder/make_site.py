@@ -169,7 +169,8 @@ class SiteMaker:
         links = tuple(link.line() for link in sources.links)
         sites = village_sites(village_data, self._renderer, links)
         files = print_sites(self._page_renderer, sites)
-        files += closed_files(village_data, sites, self._renderer, self._page_renderer)
+        if self._context.has_closed_pages:
+            files += closed_files(village_data, sites, self._renderer, self._page_renderer)
         if has_moved_pages(village_data.config):
             files += [moved_page(page.url) for page in sites[0][1].pages]
         if village_data.shown:

@@ -34,6 +34,7 @@ from generator.core.values.shown_records import (
     read_shown,
     shown_after,
 )
+from generator.core.values.site import AFTER
 from generator.publish.builder.build_county import AuditWithWorklist, BuildPaths, run_build
 from generator.publish.private_pages import differs_by_lists, is_list_file
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX
@@ -97,7 +98,16 @@ def reproduce_site(
             Path(temp_folder) / "site-audit",
             Path(temp_folder) / "build" / "state",
         )
-        report = run_build(checkout, paths, as_of=day, audit_step=audit_step, workers=workers)
+        # A code host's pipeline publishes no replacement pages for lists.
+        has_closed_pages = any(path.endswith(AFTER) for path in _files_of(site))
+        report = run_build(
+            checkout,
+            paths,
+            as_of=day,
+            audit_step=audit_step,
+            workers=workers,
+            has_closed_pages=has_closed_pages,
+        )
         if report.failures:
             raise SetupError(
                 _("{name} was not built, so it cannot be rebuilt").format(name=report.failures[0].name)

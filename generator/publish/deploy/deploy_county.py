@@ -226,8 +226,10 @@ class _Deployment(JobRun):
             self._name_unenforced_rules()
         if not examined:
             self._verify_history()
+        # The switch hashes every file of a target's first release. A scheduled run reads them all again.
+        is_hashed = job.is_staged and not job.is_scheduled and not (job.target / TREES).exists()
         self._switch()
-        self._check_release(clone, examined)
+        self._check_release(clone, examined, is_hashed=is_hashed)
         if self._lists_problem and job.is_staged:
             self.fail_after_deploying(self._lists_problem)
         elif self._lists_problem:
@@ -240,7 +242,7 @@ class _Deployment(JobRun):
         with self.noting(Outcome.NOT_PUBLISHED if job.is_staged else Outcome.UNLOGGED):
             self._commit_log(clone, seal, built_commits(job.root) if job.is_staged else {})
 
-    def _check_release(self, clone: WorkClone, examined: str) -> None:
+    def _check_release(self, clone: WorkClone, examined: str, *, is_hashed: bool) -> None:
         """Verify the served site unless a commit is ``examined`` already, and report pages that stay old."""
         job = self.job
         advice = _(
@@ -248,7 +250,7 @@ class _Deployment(JobRun):
             "If files on the server are damaged, run cunwu publish --whole"
         )
         with self.noting(Outcome.UNVERIFIED), self.step(advice):
-            if examined or self._verify_served(advice):
+            if examined or self._verify_served(advice, is_hashed=is_hashed):
                 clone.note_examined(job.day)
             if self._lists_problem:
                 self.note(Outcome.KEPT, self._lists_problem)
@@ -540,10 +542,10 @@ class _Deployment(JobRun):
         self.outcome = Outcome.PUBLISHED if isinstance(result, PublishResult) else Outcome.UNCHANGED
         return ReleaseProblems()
 
-    def _verify_served(self, advice: str) -> bool:
+    def _verify_served(self, advice: str, *, is_hashed: bool) -> bool:
         """Return whether every served file was intact, and publish again if some were damaged."""
         site = str(self.job.target / CURRENT)
-        mismatches = self.steps.verify(site)
+        mismatches = self.steps.verify(site, is_hashed=is_hashed)
         if not mismatches:
             return True
         # Do not repair a site that was rolled back, because publishing again would end the rollback.
@@ -576,7 +578,7 @@ class _Deployment(JobRun):
         job = self.job
         site = job.root / "site"
         with suppress(StepError), self.step(""):
-            withhold_lists(site, job.root, self.console)
+            withhold_lists(site, cache.config, self.console)
             return cache.seal(job.target / CURRENT, is_staged=job.is_staged, has_bucket=bool(job.bucket))
         shutil.rmtree(site, ignore_errors=True)
         return ""

@@ -76,6 +76,8 @@ class JobSteps(NamedTuple):
             is_whole=is_whole,
             has_audit_site=job.builds_audit_site_at_once,
             is_audit_next=job.builds_audit_site_later,
+            # A staged job keeps no release, and renders an expired list's page when its display has ended.
+            has_closed_pages=not job.is_staged,
         )
         if job.check_format != "text":
             self._annotate(report)
@@ -95,7 +97,7 @@ class JobSteps(NamedTuple):
         pool = ProcessPool(os.cpu_count() or 1)
         return build_quietly(self.job.root, pool, audit_step=self.audit_step, clock=self.clock)
 
-    def verify(self, site: str | None, *, skips_lists: bool = False) -> set[str]:
+    def verify(self, site: str | None, *, skips_lists: bool = False, is_hashed: bool = False) -> set[str]:
         """Return the codes of the mismatches between ``site``, the log and the history."""
         from generator.publish.steps.verify_step import print_verification
         from generator.publish.verify.verify_county import VerifyOptions, verify_county
@@ -103,6 +105,7 @@ class JobSteps(NamedTuple):
         options = VerifyOptions(
             site,
             skips_lists=skips_lists,
+            is_hashed=is_hashed,
             notes_head=is_verbose(),
             read_config=lambda root: load_county(root)[0],
         )

@@ -34,6 +34,7 @@ def build_and_report(
     is_whole: bool = False,
     has_audit_site: bool = True,
     is_audit_next: bool = False,
+    has_closed_pages: bool = True,
 ) -> BuildReport:
     """Build what changed, and print and return the report."""
     started = time.monotonic()
@@ -62,6 +63,7 @@ def build_and_report(
         today=clock.today(),
         has_audit_site=has_audit_site,
         is_audit_next=is_audit_next,
+        has_closed_pages=has_closed_pages,
     )
     clear_expired_posters(root, clock, console)
     print_report(report, time.monotonic() - started, root, console)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from datetime import date
 from pathlib import Path
 
+from generator.core.config.county_config import CountyConfig
 from generator.core.config.settings import Settings, load_settings
 from generator.core.language import _, ngettext
 from generator.core.system.console import Console
@@ -29,15 +30,14 @@ def clear_expired_posters(root: Path, clock: Clock, console: Console) -> None:
         )
 
 
-def withhold_lists(site: Path, root: Path, console: Console) -> None:
+def withhold_lists(site: Path, config: CountyConfig, console: Console) -> None:
     """Remove the files that show persons from ``site``, since a copy of it may outlive their display."""
-    from generator.core.config.county_config import load_config
     from generator.publish.builder.jobs import manifest_path
     from generator.publish.private_pages import files_with_persons
     from generator.publish.serving_rules import temporary_lists
 
     count = 0
-    for path in list(files_with_persons(site, temporary_lists(load_config(root)))):
+    for path in list(files_with_persons(site, temporary_lists(config))):
         path.unlink()
         for name in path.relative_to(site).parts:
             # The manifest's new modification time shows the next build that pages are missing.

@@ -78,6 +78,8 @@ class VerifyOptions(NamedTuple):
     skips_history: bool = False
     skips_lists: bool = False
     reads_all: bool = False
+    # Whether the caller has just hashed the villages' files, and found no expired list among them.
+    is_hashed: bool = False
     notes_head: bool = True
     read_config: Callable[[Path], CountyConfig] = load_config
 
@@ -109,7 +111,8 @@ def verify_county(root: Path, options: VerifyOptions, today: date) -> Verificati
             today = load_settings(root).as_of or today
         folder_check = None
         if folder is not None:
-            folder_check = FolderVerifier(folder, verify_cache_of(root, site, reads_all), today=today)
+            cache = verify_cache_of(root, site, reads_all)
+            folder_check = FolderVerifier(folder, cache, today=today, is_hashed=options.is_hashed)
         findings += _check_files(ExpiryWatcher(read, withheld), names, folder_check, today)
         if folder_check is not None:
             unread += folder_check.unread

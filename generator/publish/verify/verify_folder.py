@@ -133,7 +133,7 @@ class FolderVerifier:
 
     A part is skipped while its manifest and the stats of its files are unchanged. Afterwards ``unread``
     counts the skipped files, and ``days`` holds the last day of each page that shows persons, if it is before
-    ``today``. A site may be verified in several calls.
+    ``today``. A site may be verified in several calls. With ``is_hashed`` the villages' files are not read.
     """
 
     folder: Path
@@ -141,6 +141,7 @@ class FolderVerifier:
     unread: int = 0
     days: dict[str, date] = field(default_factory=dict)
     today: date = date.max
+    is_hashed: bool = False
     _cached: dict[str, list[Any]] | None = field(default=None, init=False)
     _passed: dict[str, list[Any]] = field(default_factory=dict, init=False)
 
@@ -148,6 +149,8 @@ class FolderVerifier:
         """Yield the findings for the files of each manifest in ``parts``, in order."""
         if self._cached is None:
             self._cached = self.cache.known()
+        if self.is_hashed:
+            parts = [part if part.name == MANIFEST else part._replace(files={}) for part in parts]
         tasks = [(part, self._cached.pop(part.name, None), self.cache.before) for part in parts]
         reports = parallel_map(_verify_cached_part, tasks, make_state=partial(_site_state, self.folder))
         for part, report in zip(parts, reports, strict=True):

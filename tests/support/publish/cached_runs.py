@@ -12,6 +12,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 from unittest.mock import patch
 
+from generator.core.values.site import AFTER
 from generator.privacy.scan import scan_folder
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
@@ -29,8 +30,8 @@ class Server(HookedServer):
     now = datetime(2026, 9, 25, 4, tzinfo=UTC)
     variables: tuple[str, ...] = ("CUNWU_RECEIVED",)
 
-    def begin(self) -> None:
-        """Publish three times; the cache of the first, from before a correction, stays in old/."""
+    def connect(self) -> None:
+        """Make the county, and push it for its first publication."""
         self.make_small()
         self.edit(COUNTY, 'as_of: "2026-09-25"\n', "")
         self.edit(COUNTY, "content_private", "../private/content")
@@ -41,6 +42,10 @@ class Server(HookedServer):
         Repo(self.store, bare=True)
         self.git("remote", "add", "origin", str(self.store))
         self.send()
+
+    def begin(self) -> None:
+        """Publish three times; the cache of the first, from before a correction, stays in old/."""
+        self.connect()
         self.deploy()
         for name in CACHE:
             shutil.copytree(self.work / name, self.folder / "old" / name)
@@ -78,7 +83,15 @@ class Server(HookedServer):
         with self.clock():
             cunwu("build", "--workers", "1", cwd=clean)
         self.deploy()
-        assert pages(self.www / "current") == pages(clean / "site") != {}
+        built = pages(clean / "site")
+        if "CUNWU_STAGED" not in self.variables:
+            assert pages(self.www / "current") == built != {}
+            return
+        # A staged job has no replacement pages, so its manifests differ too.
+        omitted = (AFTER, "/manifest.json")
+        published = pages(self.www / "current")
+        assert {path for path in built if not path.endswith(AFTER)} == published.keys()
+        assert all(published[path] == built[path] for path in built if not path.endswith(omitted))
 
 
 class Pipeline(Server):
