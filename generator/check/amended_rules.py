@@ -15,7 +15,7 @@ from generator.read.documents.amendments.change_marks import KeyRole, linked_tex
 from generator.read.documents.edition_titles import says_amendment, says_revised
 from generator.read.folders.shown_files import ShownFiles
 from generator.read.tables.row_doubts import as_note
-from generator.subjects.rules.amended_edition import amended_edition, records_named
+from generator.subjects.rules.amended_edition import amended_edition, is_named_by
 from generator.subjects.rules.amendment import AmendingText, in_order, number_of
 from generator.subjects.rules.consolidation import Misfit, amend, amendments_to
 from generator.subjects.rules.edition import Edition, is_amendment, opening_paragraphs, read_edition
@@ -130,7 +130,7 @@ def _dropped_articles(edition: Edition, records: Sequence[Resource]) -> Finding 
     if former is None or edition.is_draft or not _drops_most(edition, former):
         return None
     replaced = linked_text(opening_paragraphs(resource), KeyRole.REPLACES)
-    if replaced and records_named(replaced, before):
+    if replaced and is_named_by(replaced, former.resource):
         return None
     what = _("as a new edition, it would repeal most of the articles")
     return Finding.of("edition-unclear", Place(resource.path), what=what, edition=former.resource.stem)

@@ -6,7 +6,9 @@ its articles.
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Iterator, Sequence
+from itertools import accumulate
 
 from generator.core.language import _, join_clauses, with_label, with_qualifier
 from generator.core.values.resource import Resource, only_held_back
@@ -18,7 +20,13 @@ from generator.render.parts.number_text import capitalised, day
 from generator.subjects.rules.amended_edition import amended_edition
 from generator.subjects.rules.amendment import AmendingText, amendment_period
 from generator.subjects.rules.article import citations
-from generator.subjects.rules.consolidation import AmendedRules, ArticleStep, amend, amendments_to
+from generator.subjects.rules.consolidation import (
+    AmendedRules,
+    ArticleStep,
+    amend,
+    amendments_to,
+    with_amendment,
+)
 from generator.subjects.rules.edition import Edition, is_amendment, read_edition, start_date
 from generator.subjects.rules.succession import dated_to
 
@@ -61,16 +69,24 @@ def cited_steps(
     village_data: VillageData, amendment: AmendingText, edition: Edition
 ) -> list[tuple[str, ArticleStep]]:
     """Return what an amendment does, or would do, to each article, with the article's citation."""
-    earlier = [other for other in all_amendments(village_data, edition.resource) if not other.text.is_draft]
-    earlier = [other for other in earlier if other.order < amendment.order]
-    articles = amend(edition, [*earlier, amendment]).articles
+    stages = village_data.once(_stages, edition.resource)
+    index = bisect_left(stages, amendment.order, lo=1, key=lambda rules: rules.amendments[-1].order)
+    articles = with_amendment(stages[index - 1], amendment).articles
     names = citations([entry.article for entry in articles])
     return [
         (name, step)
         for name, entry in zip(names, articles, strict=True)
         for step in entry.steps
-        if step.amendment.resource.path == amendment.resource.path
+        if step.amendment is amendment
     ]
+
+
+def _stages(village_data: VillageData, resource: Resource) -> list[AmendedRules]:
+    """Return an edition as it was adopted, and after each amendment that is not a draft."""
+    edition = read_edition(resource)
+    assert edition is not None
+    adopted = [other for other in all_amendments(village_data, resource) if not other.text.is_draft]
+    return list(accumulate(adopted, with_amendment, initial=amend(edition, ())))
 
 
 def action_mark(action: KeyRole) -> str:

@@ -98,11 +98,12 @@ def amend(edition: Edition, amendments: Sequence[AmendingText]) -> AmendedRules:
     """Return ``edition`` with the ``amendments`` applied in turn."""
     rules = AmendedRules(edition, tuple(map(ArticleInForce, edition.articles)))
     for amendment in amendments:
-        rules = _amended(rules, amendment)
+        rules = with_amendment(rules, amendment)
     return rules
 
 
-def _amended(rules: AmendedRules, amendment: AmendingText) -> AmendedRules:
+def with_amendment(rules: AmendedRules, amendment: AmendingText) -> AmendedRules:
+    """Return ``rules`` after one more amendment."""
     changes = [change for change in amendment.changes if _is_certain(change, rules.standing)]
     articles = list(rules.articles)
     misfits = []

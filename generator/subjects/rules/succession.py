@@ -56,6 +56,8 @@ def text_key(resource: Resource) -> str:
 
 def versions_of(resource: Resource, records: Iterable[Resource]) -> list[Resource]:
     """Return those of an item's ``records`` that are versions of the same text as ``resource``."""
+    if is_amendment(resource) and not resource.is_held_back:
+        return [resource]
     key = text_key(resource)
     return [record for record in records if _is_version(record, key, resource.slug)]
 

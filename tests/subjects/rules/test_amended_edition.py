@@ -48,6 +48,12 @@ def test_an_amendment_of_an_amendment_changes_the_same_edition():
     assert target_of("amends: 2021-03-15", EDITIONS | earlier) == "2020"
 
 
+def test_two_amendments_that_name_each_other_change_nothing():
+    other = {"2026--other": "title: Amendment\nadopted: 2026-03-15\namends: 2026-03-15\nrepeal: [1]\n"}
+
+    assert target_of("adopted: 2026-03-15\namends: 2026-03-15", EDITIONS | other) is None
+
+
 @pytest.mark.parametrize(
     ("title", "stem"),
     [
