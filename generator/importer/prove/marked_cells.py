@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
+from functools import cache, partial
 
 from generator.core.language import _, join_list
 from generator.importer.prove.row_questions import RowQuestions
@@ -37,8 +38,9 @@ def ask_about_marked_rows(questions: RowQuestions) -> Iterator[CellFinding]:
         yield from _about_hidden(questions, records, grid)
         yield from _about_struck_by_rule(questions, unproved, grid)
         yield from _ask_once(questions, RED_FIGURE, [record for record in unproved if record.red_column])
+        marked = (grid.struck | grid.unseen) - grid.typed
         for record in records:
-            yield from _about_struck(questions, record, grid)
+            yield from _about_struck(questions, record, grid, marked)
 
 
 def _new_records(questions: RowQuestions) -> list[Record]:
@@ -58,10 +60,11 @@ def _about_struck_by_rule(
 ) -> Iterator[CellFinding]:
     """Ask about the rows that a conditional format covers. Its formula is not evaluated."""
     columns = questions.table.draft.columns
+    rows_in_column = cache(partial(grid.rows_in, grid.struck_by_rule))
     covered = [
         record
         for record in records
-        if any(grid.may_be_struck(record.row, column) for column in columns[record.block].values())
+        if any(record.row in rows_in_column(column) for column in columns[record.block].values())
     ]
     yield from _ask_once(questions, "sheet-struck-by-rule", covered)
 
@@ -77,7 +80,9 @@ def _ask_once(questions: RowQuestions, code: str, records: Sequence[Record]) -> 
     yield questions.ask(code, first, column, rows=rows, covers=covers, **_how_to_confirm(first))
 
 
-def _about_struck(questions: RowQuestions, record: Record, grid: Grid) -> Iterator[CellFinding]:
+def _about_struck(
+    questions: RowQuestions, record: Record, grid: Grid, marked: Container[tuple[int, int]]
+) -> Iterator[CellFinding]:
     """Ask about a row with struck-out or invisible cells, even if a control figure includes its amount."""
     draft = questions.table.draft
     columns = {
@@ -85,7 +90,6 @@ def _about_struck(questions: RowQuestions, record: Record, grid: Grid) -> Iterat
         for name, column in draft.columns[record.block].items()
         if column < grid.width and not grid.rows[record.row][column].is_blank
     }
-    marked = (grid.struck | grid.unseen) - grid.typed
     names = [name for name, column in columns.items() if (record.row, column) in marked]
     if names:
         cells = _abbreviated_list([cell_name(record.row, columns[name]) for name in names])

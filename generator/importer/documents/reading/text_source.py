@@ -122,7 +122,7 @@ def grid_blocks(grid: Grid) -> Iterator[Block]:
         yield DocumentTable(rows, grid.name, exact=exact, sheet_rows=tuple(row + 1 for row in kept))
     if unseen:
         yield UnreadPart(_("hidden or struck-out cells"))
-    if any(grid.may_be_struck(row, column) for row in kept for column in range(grid.width)):
+    if any(grid.rows_in(grid.struck_by_rule, column).intersection(kept) for column in range(grid.width)):
         yield UnreadPart(
             _("conditional formatting; first delete any rows that it strikes out"), may_matter=True
         )

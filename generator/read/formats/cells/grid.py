@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
@@ -168,13 +168,16 @@ class Grid:
         styled = {"red": self.red, "struck": self.struck, "white": self.unseen}
         return tuple(look for look, cells in styled.items() if (row, column) in cells)
 
-    def may_be_struck(self, row: int, column: int) -> bool:
-        """Return whether a conditional format may strike a cell out."""
-        return any(_is_in_range(row, column, cells) for cells in self.struck_by_rule)
-
-    def may_be_red(self, row: int, column: int) -> bool:
-        """Return whether a conditional format may show a cell in red."""
-        return any(_is_in_range(row, column, cells) for cells in self.red_by_rule)
+    def rows_in(self, ranges: Iterable[str], column: int) -> set[int]:
+        """Return the rows whose cell in ``column`` is in one of the ``ranges`` of conditional formats."""
+        rows: set[int] = set()
+        next_row = 0
+        # Thousands of ranges may overlap. In this order, each row is added once.
+        for top, left, bottom, right in sorted(map(_range_bounds, ranges)):
+            if left <= column <= right:
+                rows.update(range(max(top, next_row), min(bottom + 1, len(self.rows))))
+                next_row = max(next_row, bottom + 1)
+        return rows
 
     def with_cells(self, changed: Mapping[tuple[int, int], Cell]) -> Grid:
         """Return the sheet with other cells in the places (row, column) of ``changed``."""
@@ -340,8 +343,8 @@ def parse_cell_name(name: str) -> tuple[int, int] | None:
     return int(match[2]) - 1, column - 1
 
 
-def _is_in_range(row: int, column: int, cells: str) -> bool:
-    """Return whether a cell is in a range such as A3:K40, $A$3, 3:5 or A:C.
+def _range_bounds(cells: str) -> tuple[int, int, int, int]:
+    """Return the top, left, bottom and right of a range such as A3:K40, $A$3, 3:5 or A:C.
 
     A range that cannot be read covers the whole sheet, so that the clerk is asked about its rule.
     """
@@ -353,10 +356,10 @@ def _is_in_range(row: int, column: int, cells: str) -> bool:
     start = parse_cell_name(first)
     end = parse_cell_name(last or first)
     if start is None or end is None:
-        return True
+        return _range_bounds(f"A:{_LAST_COLUMN}")
     top, bottom = sorted((start[0], end[0]))
     left, right = sorted((start[1], end[1]))
-    return top <= row <= bottom and left <= column <= right
+    return top, left, bottom, right
 
 
 def cell_name(row: int | None, column: int | None) -> str:

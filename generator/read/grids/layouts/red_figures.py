@@ -130,7 +130,8 @@ def _rows_red_by_rule(grid: Grid, rows: Sequence[int], column: MappedColumn) -> 
     if not grid.red_by_rule or not _may_be_reversed(column):
         return []
     amounts = _amounts_by_row(grid, rows, column)
-    return [row for row, amount in amounts.items() if amount > 0 and grid.may_be_red(row, column.index)]
+    covered = grid.rows_in(grid.red_by_rule, column.index)
+    return [row for row, amount in amounts.items() if amount > 0 and row in covered]
 
 
 def _may_be_reversed(column: MappedColumn) -> bool:

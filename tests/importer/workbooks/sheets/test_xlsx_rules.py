@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from itertools import product
 
 import pytest
@@ -25,8 +24,9 @@ def grid_of(content: bytes, old: str, new: str) -> Grid:
     return workbook.grids[0]
 
 
-def cells_where(holds: Callable[[int, int], bool]) -> str:
-    return " ".join(cell_name(*position) for position in product(range(3), range(2)) if holds(*position))
+def cells_in(grid: Grid, ranges: tuple[str, ...]) -> str:
+    cells = product(range(3), range(2))
+    return " ".join(cell_name(row, column) for row, column in cells if row in grid.rows_in(ranges, column))
 
 
 def extension_rule(style: str, ranges: str, kind: str = "expression") -> str:
@@ -47,7 +47,13 @@ def grid_with_extension(*rules: str) -> Grid:
 
 @pytest.mark.parametrize(
     ("ranges", "covered"),
-    [("$A$2:$B$2", "A2 B2"), ("$2:$3", "A2 B2 A3 B3"), ("$B:$B", "B1 B2 B3"), ("", EVERY_CELL)],
+    [
+        ("$A$2:$B$2", "A2 B2"),
+        ("$2:$3", "A2 B2 A3 B3"),
+        ("$B:$B", "B1 B2 B3"),
+        ("A1:A3 A2 B3", "A1 A2 A3 B3"),
+        ("", EVERY_CELL),
+    ],
 )
 def test_a_rule_covers_its_ranges_or_the_whole_sheet_if_they_cannot_be_read(ranges: str, covered: str):
     rule = FormulaRule(formula=["$A1>2"], font=Font(strike=True))
@@ -55,14 +61,14 @@ def test_a_rule_covers_its_ranges_or_the_whole_sheet_if_they_cannot_be_read(rang
 
     grid = grid_of(content, 'sqref="A1"><cfRule', f'sqref="{ranges}"><cfRule')
 
-    assert cells_where(grid.may_be_struck) == covered
+    assert cells_in(grid, grid.struck_by_rule) == covered
 
 
 def test_each_rule_in_an_extension_has_its_own_style_and_ranges():
     grid = grid_with_extension(extension_rule(STRUCK, "A1 B2"), extension_rule(RED, "A3:B3"))
 
-    assert cells_where(grid.may_be_struck) == "A1 B2"
-    assert cells_where(grid.may_be_red) == "A3 B3"
+    assert cells_in(grid, grid.struck_by_rule) == "A1 B2"
+    assert cells_in(grid, grid.red_by_rule) == "A3 B3"
 
 
 @pytest.mark.parametrize(
