@@ -127,10 +127,11 @@ class PublishedStates:
     def _stored_name(self, version: PublicVersion, line: float) -> str:
         """Return the real path of a published version, which the log does not have."""
         committed = self._by_logged_name.get(record_of(version.path), ())
-        if not any(book_in_name(file_version.path) for file_version in committed):
+        paths = {file_version.path for file_version in committed}
+        if not any(map(book_in_name, paths)):
             return version.path
         candidates = list(committed)
-        if len({file_version.path for file_version in committed}) > 1:
+        if len(paths) > 1:
             digest = self._contents.erased.get(version.digest, version.digest)
             matching = [candidate for candidate in committed if self._digest(candidate.blob) == digest]
             candidates = matching or candidates

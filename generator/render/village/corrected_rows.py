@@ -44,11 +44,8 @@ def _regrouped_lives(village_data: VillageData) -> dict[str, list[RowLife]]:
 
 def row_fragment(village_data: VillageData, resource: Resource, correction: Correction) -> str:
     """Return the URL fragment, such as "#n003", of a correction's first row; "" if the page has none."""
-    for anchor, life in village_data.once(_rows_by_anchor, resource).items():
-        if any(
-            version.made.changes is correction.changes and version.kind != "renumbered"
-            for version in life.versions
-        ):
+    for anchor, kind in _changed_rows(village_data, resource, correction):
+        if kind != "renumbered":
             return f"#{anchor}"
     return ""
 
@@ -60,13 +57,24 @@ def changes_only_current_rows(village_data: VillageData, resource: Resource, cor
     for table in correction.changes.tables:
         if table.is_replaced or any(column_lines(table.difference.columns)):
             return False
-    lives = village_data.once(_rows_by_anchor, resource).values()
-    changed = sum(
-        version.made.changes is correction.changes and version.kind == "changed"
-        for life in lives
-        for version in life.versions
-    )
+    changed = sum(kind == "changed" for _anchor, kind in _changed_rows(village_data, resource, correction))
     return 0 < changed == sentence_count(correction)
+
+
+def _changed_rows(
+    village_data: VillageData, resource: Resource, correction: Correction
+) -> list[tuple[str, str]]:
+    """Return the anchor of each row on the page that a correction changed, and the kind of the change."""
+    return village_data.once(_rows_by_changes, resource).get(id(correction.changes), [])
+
+
+def _rows_by_changes(village_data: VillageData, resource: Resource) -> dict[int, list[tuple[str, str]]]:
+    # Copies of one correction share their ``changes``, and two corrections may have equal ones.
+    rows: dict[int, list[tuple[str, str]]] = {}
+    for anchor, life in _rows_by_anchor(village_data, resource).items():
+        for version in life.versions:
+            rows.setdefault(id(version.made.changes), []).append((anchor, version.kind))
+    return rows
 
 
 def _rows_by_anchor(village_data: VillageData, resource: Resource) -> dict[str, RowLife]:
