@@ -18,7 +18,7 @@ from generator.core.system.program_files import files_digest
 from generator.core.values.finding import Severity
 from generator.privacy.leaks import PARTY_COLUMN, PERSON_LIST, UNREAD_FILE, UNUSED, Leak
 from generator.read.formats.csv_layout import labels_of
-from generator.read.formats.text_piece import TOO_MANY_ROWS
+from generator.read.formats.text_piece import OVER_LIMIT
 
 FILE = "site_config/privacy_allow.yaml"
 # The kinds of leak that concern a whole file or column, and not one value.
@@ -45,7 +45,7 @@ class AllowlistEntry(NamedTuple):
     def covers(self, leak: Leak, file: str, day: date) -> bool:
         """Return whether this entry allows ``leak`` on ``day``; ``file`` is its path in the county."""
         # An allowance for unreadable files must not let a readable table into the history unscanned.
-        if leak.where == TOO_MANY_ROWS:
+        if leak.where == OVER_LIMIT:
             return False
         # Whether a file is called a list depends on how much of it we can read. An allowance for its people
         # applies under either name, and also lets the file stay where it is.

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from generator.core.values.finding import Severity
-from generator.read.formats.text_piece import TOO_LARGE, TOO_MANY_ROWS
+from generator.read.formats.text_piece import OVER_LIMIT, TOO_LARGE
 
 UNREADABLE = "unreadable"
 LISTED_NAME = "listed-name"
@@ -77,7 +77,7 @@ class Leak(NamedTuple):
     @property
     def is_oversized(self) -> bool:
         """Return whether this reports a file that was too large to be scanned."""
-        return self.kind == UNREADABLE and (self.where or "").rpartition(";")[2] in (TOO_LARGE, TOO_MANY_ROWS)
+        return self.kind == UNREADABLE and (self.where or "").rpartition(";")[2] in (TOO_LARGE, OVER_LIMIT)
 
     def facts(self) -> dict[str, str | int | None]:
         """Return the leak as a dictionary for JSON reports; the keys are always the same."""

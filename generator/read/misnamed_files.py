@@ -34,6 +34,7 @@ _IMPORTED = ("xlsx", "xlsm", "xls", "et", "ods", "fods", "csv", "tsv", "txt", "d
 INCOME_STATEMENT = lazy_regex("收益及?(?:收益)?分配表|收益表")
 # This item takes the statement for any period. The item `distribution` needs the details of a dividend.
 _STATEMENT_ITEM = "interim_income"
+_TITLE_CHARACTERS = 100_000
 _TITLE_LINES = 3
 
 
@@ -73,7 +74,7 @@ def income_statement_finding(file: SourceFile, village: Village, config: CountyC
         return None
     content = file.read()
     text = decode_csv(content, "") if isinstance(content, bytes) else ""
-    lines = text.splitlines()[:_TITLE_LINES] if isinstance(text, str) else []
+    lines = text[:_TITLE_CHARACTERS].splitlines()[:_TITLE_LINES] if isinstance(text, str) else []
     titles = (line for line in lines if "," not in line.strip(", "))
     if not any(INCOME_STATEMENT.search(normalise_label(title)) for title in titles):
         return None

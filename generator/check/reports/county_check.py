@@ -6,7 +6,7 @@ understood; see ``core.values.reading``.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
@@ -35,13 +35,15 @@ from generator.core.values.finding import Finding
 from generator.core.values.per_village import forget_village
 from generator.core.values.reading import Reading
 from generator.core.values.resource import Package, Resource, WordLine
+from generator.core.values.size_limits import LIMIT_CODES
 from generator.core.values.village import Township, Village
 from generator.privacy.leaks import UNREAD_FILE, Leak
 from generator.privacy.scan.privacy_gate import PrivacyGate, finding_of
 from generator.privacy.scan.private_folders import require_private_root, require_receipt_store
 from generator.read.folders.find_files import County, walk_county
 from generator.read.folders.own_addresses import require_free_addresses
-from generator.read.formats.cells.text_file import ROW_LIMIT
+from generator.read.folders.source_file import read_bytes
+from generator.read.formats.exceeded_limits import exceeds_limits
 from generator.read.package_reader import PackageReader
 from generator.read.stems.village_files import list_files
 from generator.read.village_receipts import read_with_receipts
@@ -62,7 +64,7 @@ class CheckJob:
     # Only findings in files below these paths are wanted; () means all.
     below: Sequence[str] = ()
     read: ReadRecords | None = None
-    scans_long_tables: bool = True
+    scans_over_limit: bool = True
 
 
 class CheckWorker:
@@ -73,7 +75,7 @@ class CheckWorker:
         self.as_of = job.as_of
         self.below = job.below
         self.read = job.read
-        self.scans_long_tables = job.scans_long_tables
+        self.scans_over_limit = job.scans_over_limit
         self.package_reader = PackageReader(job.config)
         self.gate = PrivacyGate(job.config, job.townships, job.as_of)
 
@@ -98,15 +100,15 @@ def check_county(
     loaded: tuple[CountyConfig, County | None] | None = None,
     checked: Callable[[int, int], None] = lambda done, total: None,
     read: ReadRecords | None = None,
-    scans_long_tables: bool = True,
+    scans_over_limit: bool = True,
     uncommitted: Sequence[str] = (),
 ) -> CheckResult[FindingStore]:
     """Return the findings of the county at ``root``; with ``below``, only those below these paths.
 
     ``progress(done, total)`` reports on receipts that have not been scanned before, ``checked`` on villages.
     ``loaded`` holds the county's configuration and villages, if the caller has them already.
-    A caller that fails on every error, and passes no record on, can turn off ``scans_long_tables``. A table
-    that is refused for having too many rows is then reported as not scanned.
+    A caller that fails on every error, and passes no record on, can turn off ``scans_over_limit``. A record
+    that is refused for exceeding a size limit is then reported as not scanned.
     The ``uncommitted`` files, and those that ``below`` names, are also judged as the commit hook judges them.
     """
     config, county = loaded or (load_config(root), None)
@@ -117,9 +119,7 @@ def check_county(
         county = walk_county(config)
     roots = _content_roots(config)
     villages = [village for village in county.villages if not below or _touches(village, roots, below)]
-    job = CheckJob(
-        config, county.townships, as_of, below=below, read=read, scans_long_tables=scans_long_tables
-    )
+    job = CheckJob(config, county.townships, as_of, below=below, read=read, scans_over_limit=scans_over_limit)
     leaks = map(finding_of, _leaks_outside_villages(county, job, below, progress))
     succession = _succession_findings(county, villages, job)
     findings = _store((*county.findings, *leaks, *succession), below)
@@ -144,8 +144,8 @@ def _hook_findings(store: FindingStore, job: CheckJob, uncommitted: Sequence[str
     if not files:
         return []
     reported = {finding.place.file for finding in store if finding.code in _ABOUT_PEOPLE}
-    if not job.scans_long_tables:
-        reported |= _long_tables(store)
+    if not job.scans_over_limit:
+        reported |= _over_limit(store, {path: str(job.config.root / path) for path in files})
     gate = PrivacyGate(job.config, job.townships, job.as_of)
     leaks = gate.leaks_of_named([path for path in files if path not in reported])
     known = {(finding.code, finding.place) for finding in store}
@@ -240,8 +240,11 @@ def scan_and_check(worker: CheckWorker, village: Village) -> CheckResult[Finding
         len(resource.table) + sum(map(len, resource.parts.values()))
         for resource in checked_village.package.resources
     )
-    long_tables = () if worker.scans_long_tables else _long_tables(checked_village.findings)
-    leaks = list(map(finding_of, worker.gate.leaks_of_records(village, listing, long_tables)))
+    over_limit: Container[str] = ()
+    if not worker.scans_over_limit:
+        paths = {file.display_path: file.path for file in listing.all_files}
+        over_limit = _over_limit(checked_village.findings, paths)
+    leaks = list(map(finding_of, worker.gate.leaks_of_records(village, listing, over_limit)))
     leaks += map(finding_of, worker.gate.unshown_people(checked_village.findings))
     readings = []
     if worker.read and not any(leak.is_error for leak in leaks):
@@ -254,10 +257,17 @@ def scan_and_check(worker: CheckWorker, village: Village) -> CheckResult[Finding
     return CheckResult(findings, 1, rows, tuple(readings))
 
 
-def _long_tables(findings: Iterable[Finding]) -> set[str]:
-    """Return the files that are refused for exceeding ``ROW_LIMIT``, rather than a tally's lower limit."""
-    places = [finding.place for finding in findings if finding.code == "rows-too-many"]
-    return {place.file for place in places if (place.line or 0) > ROW_LIMIT}
+def _over_limit(findings: Iterable[Finding], paths: Mapping[str, str]) -> set[str]:
+    """Return the files that the commit hook refuses without a scan. ``paths`` has their places on disk."""
+    too_large = {
+        finding.place.file for finding in findings if finding.is_error and finding.code in LIMIT_CODES
+    }
+    refused = set()
+    for file in too_large & paths.keys():
+        content = read_bytes(paths[file], file)
+        if isinstance(content, bytes) and exceeds_limits(file, content):
+            refused.add(file)
+    return refused
 
 
 def _store(findings: Iterable[Finding], below: Sequence[str]) -> FindingStore:

@@ -20,9 +20,9 @@ from generator.privacy.scan.leak_scanner import LeakScanner
 from generator.privacy.scan.refused_files import WorkTree
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.quoting import is_long_number
-from generator.read.formats.cells.text_file import has_too_many_rows
 from generator.read.formats.csv_text import rows_as_written, split_table
 from generator.read.formats.decode_text import decode_or_none
+from generator.read.formats.exceeded_limits import exceeds_limits
 from generator.read.record_path import parse_record_path
 
 # Quoting a file needs another privacy scan, and nobody reads the quotations of more files than this.
@@ -68,6 +68,8 @@ class SourceLines:
         if not path.is_file() or path.stat().st_size > _MOST_BYTES:
             return findings
         content = self._read(path)
+        if exceeds_limits(file, content):
+            return findings
         text = decode_or_none(content) or ""
         language = user_language()
         # A file without any known heading still gets English advice, unless it or its reader is Chinese.
@@ -84,7 +86,7 @@ class SourceLines:
         if not path.is_relative_to(self._config.settings.content) or not path.is_file():
             return ""
         content = self._read(path)
-        if has_too_many_rows(file, content):
+        if exceeds_limits(file, content):
             return ""
         self._count += 1
         leaks = LeakScanner().scan(file, read_file(file, content), is_content=True)

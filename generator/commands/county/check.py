@@ -231,7 +231,7 @@ def _check_files(
         loaded=loaded,
         checked=draw_progress,
         read=_reader_of_files(below, loaded[0]) if reads_back else None,
-        scans_long_tables=False,
+        scans_over_limit=False,
         uncommitted=_uncommitted_records(loaded[0], below),
     )
     findings = with_commit_verdict(result.findings, loaded[0])

@@ -21,13 +21,23 @@ class ReadLimits(NamedTuple):
     prose_bytes: int
     # The most line breaks and signs of markup in such a text.
     prose_marks: int
+    # The most characters of any cell, even of one that is not published.
+    cell_characters: int
 
 
-LIMITS = ReadLimits(columns=256, tally_rows=2_000, prose_bytes=YAML_LIMIT, prose_marks=50_000)
+LIMITS = ReadLimits(
+    columns=256, tally_rows=2_000, prose_bytes=YAML_LIMIT, prose_marks=50_000, cell_characters=100_000
+)
 # Earlier releases published files above ``LIMITS``. Those files stay online, so only their size bounds them.
 PUBLISHED_LIMITS = ReadLimits(
-    columns=TABLE_LIMIT, tally_rows=TABLE_LIMIT, prose_bytes=TABLE_LIMIT, prose_marks=TABLE_LIMIT
+    columns=TABLE_LIMIT,
+    tally_rows=TABLE_LIMIT,
+    prose_bytes=TABLE_LIMIT,
+    prose_marks=TABLE_LIMIT,
+    cell_characters=TABLE_LIMIT,
 )
+# The codes with which a reader refuses a file that exceeds a limit.
+LIMIT_CODES = ("columns-too-many", "rows-too-many", "cell-too-long", "file-too-large", "markup-too-much")
 
 
 def size_limit(name: str, most: int, limits: ReadLimits = LIMITS) -> int:

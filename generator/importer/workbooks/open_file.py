@@ -15,6 +15,7 @@ from generator.core.values.size_limits import LIMITS
 from generator.importer.workbooks.picture_sheet import FORM, is_picture, read_picture_grids
 from generator.importer.workbooks.sheets.stale_formulas import without_stale_results
 from generator.read.folders.stored_files import format_of
+from generator.read.formats.cells.damaged_text import CELL_LIMIT
 from generator.read.formats.cells.grid import (
     BLANK,
     XML_LIMIT,
@@ -198,11 +199,18 @@ def _is_too_wide(grid: Grid) -> bool:
     return len(filled) > LIMITS.columns
 
 
+def _has_huge_cell(grid: Grid) -> bool:
+    lengths = [len(cell.text) for row in grid.rows for cell in row]
+    return max(lengths, default=0) > LIMITS.cell_characters
+
+
 def _require_sheets(workbook: Workbook) -> Workbook:
     if len(workbook.grids) > SHEET_LIMIT:
         raise FindingError("sheets-too-many", count=len(workbook.grids), limit=SHEET_LIMIT)
     if any(map(_is_too_wide, workbook.grids)):
         raise FindingError("columns-too-many", limit=LIMITS.columns)
+    if any(map(_has_huge_cell, workbook.grids)):
+        raise FindingError("cell-too-long", limit=CELL_LIMIT)
     if not any(map(holds_anything, workbook.grids)):
         raise FindingError("sheet-empty")
     return workbook

@@ -27,8 +27,8 @@ from generator.privacy.scan.stored_names import IsNew, never_new
 from generator.read.formats.text_piece import (
     ENCODING,
     LEFT_TO_A_PERSON,
+    OVER_LIMIT,
     TOO_LARGE,
-    TOO_MANY_ROWS,
     UNSEEN,
     Extracted,
     Notice,
@@ -158,9 +158,9 @@ class LeakScanner:
         """Return the error for a file that is too large to be scanned. It is an error in any folder."""
         return Leak(self.shown(file), UNREADABLE, Severity.ERROR, where=joined(where or "", TOO_LARGE))
 
-    def refuse_long_table(self, file: str) -> Leak:
-        """Return the error of a record that is not scanned, because it has too many rows to be published."""
-        return Leak(self.shown(file), UNREADABLE, Severity.ERROR, where=TOO_MANY_ROWS)
+    def refuse_over_limit(self, file: str) -> Leak:
+        """Return the error of a record that is not scanned, because it is too large to be published."""
+        return Leak(self.shown(file), UNREADABLE, Severity.ERROR, where=OVER_LIMIT)
 
     def scan_name(self, file: str, where: str | None = None, is_new: IsNew = never_new) -> Iterator[Leak]:
         """Yield the leaks in the name of a file and of its folders."""

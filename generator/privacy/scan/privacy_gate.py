@@ -73,16 +73,16 @@ class PrivacyGate:
         self._contacts = {township.folder: township.contacts for township in townships}
 
     def leaks_of_records(
-        self, village: Village, listing: VillageFiles | None = None, long_tables: Container[str] = ()
+        self, village: Village, listing: VillageFiles | None = None, over_limit: Container[str] = ()
     ) -> list[Leak]:
         """Return the leaks in the village's folders of both roots, reusing the bytes of ``listing``.
 
-        The records at the paths ``long_tables`` get a warning instead of a scan. The caller must refuse them.
+        The records at the paths ``over_limit`` get a warning instead of a scan. The caller must refuse them.
         """
         folders = [root / village.folder for root in self._roots()]
         files = listing or list_files(village, self._config)
         record_leaks = self._scan_paths(
-            filter(Path.is_dir, folders), self._offices(village), files, long_tables
+            filter(Path.is_dir, folders), self._offices(village), files, over_limit
         )
         leaks = list(map(oversized_as_warning, record_leaks))
         register = files.publications
@@ -243,12 +243,10 @@ class PrivacyGate:
         paths: Iterable[Path],
         offices: frozenset[str],
         listing: VillageFiles | None = None,
-        long_tables: Container[str] = (),
+        over_limit: Container[str] = (),
     ) -> list[Leak]:
         named = [(path, self._config.display_path(path)) for path in paths]
-        return self._not_allowed(
-            scan_entries(named, offices=offices, listing=listing, long_tables=long_tables)
-        )
+        return self._not_allowed(scan_entries(named, offices=offices, listing=listing, over_limit=over_limit))
 
     def _not_allowed(self, leaks: Iterable[Leak]) -> list[Leak]:
         return list(self._allowlist.keep(leaks, self._day))

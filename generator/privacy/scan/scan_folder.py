@@ -42,8 +42,8 @@ from generator.read.formats.text_piece import (
     DAMAGED,
     FORMAT,
     LINK,
+    OVER_LIMIT,
     TOO_LARGE,
-    TOO_MANY_ROWS,
     Extracted,
     ReadingLimits,
     unreadable,
@@ -146,13 +146,13 @@ def scan_entries(
     offices: frozenset[str] = frozenset(),
     tally: Tally | None = None,
     listing: VillageFiles | None = None,
-    long_tables: Container[str] = (),
+    over_limit: Container[str] = (),
 ) -> list[Leak]:
     """Return the leaks in a county's own folders and files; ``named`` pairs each path with its display name.
 
     They are records, so an unreadable part is an error. The folders and files of a village's ``listing`` are
     not opened a second time; any other file among them is read from the disk. The files with the display
-    names ``long_tables`` are refused instead of being scanned.
+    names ``over_limit`` are refused instead of being scanned.
     """
     entries: list[_Entry] = []
     for path, display_path in named:
@@ -168,8 +168,7 @@ def scan_entries(
     limits = LIMITS if listing else PUBLISHED_LIMITS
     entries = [entry if entry.path in read else _limited(entry, ReadingLimits(), limits) for entry in entries]
     entries = [
-        entry._replace(problem=TOO_MANY_ROWS) if entry.display_path in long_tables else entry
-        for entry in entries
+        entry._replace(problem=OVER_LIMIT) if entry.display_path in over_limit else entry for entry in entries
     ]
     return list(
         _scan(entries, CountyContext(offices, ("",)), tally or Tally(), ReadingLimits(), sources=sources)
@@ -230,8 +229,8 @@ def _scan(
         leaks = [*scanner.scan_name(entry.display_path)]
         if entry.problem == TOO_LARGE:
             leaks.append(scanner.refuse_unopened(entry.display_path))
-        elif entry.problem == TOO_MANY_ROWS:
-            leaks.append(scanner.refuse_long_table(entry.display_path))
+        elif entry.problem == OVER_LIMIT:
+            leaks.append(scanner.refuse_over_limit(entry.display_path))
         elif entry.path in picture_leaks:
             leaks += (
                 leak._replace(file=scanner.shown(entry.display_path)) for leak in picture_leaks[entry.path]

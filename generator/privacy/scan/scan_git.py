@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache, partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -59,8 +59,8 @@ from generator.privacy.scan.stored_names import (
 )
 from generator.privacy.scan.tally import Tally
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX
-from generator.read.formats.cells.text_file import has_too_many_rows
-from generator.read.formats.text_piece import ReadingLimits, joined, with_location
+from generator.read.formats.exceeded_limits import exceeds_limits
+from generator.read.formats.text_piece import OVER_LIMIT, ReadingLimits, joined, with_location
 
 _SHORT_HASH = 7
 # With more files than this, scanning them twice would cost more than reading the context first.
@@ -80,8 +80,6 @@ class _Additions:
     messages: Sequence[GitMessage] = ()
     scanned_logs: Mapping[str, bytes] = field(default_factory=dict)
     is_coming: _IsIncoming = never_new
-    # A staged table with too many rows can still be split. One that is committed already has to be scanned.
-    is_staged: bool = False
     # The staged paths that pass through a filter. Their blobs may hide the content, which is read from disk.
     filtered: Container[str] = ()
 
@@ -101,7 +99,7 @@ def scan_history(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     scanner = LeakScanner(read_county_context(versions).offices)
     head = resolve_commit(root, "HEAD")
     roots = _county_context(root, head).roots if head else ()
-    yield from _refused_files(root, changes, head or "")
+    yield from (leak for _change, leak in _refused_files(root, changes, head or ""))
     yield from _scan_files(
         _Additions(root, changes), scanner, CountyContext(frozenset(), roots), tally or Tally()
     )
@@ -191,7 +189,7 @@ def scan_staged(root: Path, *, tally: Tally | None = None) -> Iterator[Leak]:
     """Yield the leaks in the next commit, read from the staging area."""
     changes = list_staged(root)
     filtered = filtered_paths(root, (change.path for change in changes), in_hook=True)
-    additions = _Additions(root, changes, is_coming=always_new, is_staged=True, filtered=filtered)
+    additions = _Additions(root, changes, is_coming=always_new, filtered=filtered)
     yield from _scan_additions(additions, "", tally or Tally())
     if registers := [change for change in changes if change.path.endswith("/publications.csv")]:
         yield from _new_listed_names(root, registers)
@@ -228,8 +226,13 @@ def _scan_additions(additions: _Additions, commit: str, tally: Tally) -> Iterato
         yield from _scan_files(additions, scanner, context, counts)
         yield from _scan_messages(additions.messages, scanner, "commit", COMMIT_MESSAGE, additions.is_coming)
 
-    yield from _refused_files(
-        additions.root, additions.changes, commit, additions.is_coming, additions.filtered
+    refused = list(
+        _refused_files(additions.root, additions.changes, commit, additions.is_coming, additions.filtered)
+    )
+    yield from (leak for _change, leak in refused)
+    unscanned = {change for change, leak in refused if leak.where == OVER_LIMIT}
+    additions = replace(
+        additions, changes=[change for change in additions.changes if change not in unscanned]
     )
     if len(additions.changes) <= _FEW_FILES:
         trial = Tally()
@@ -247,7 +250,7 @@ def _refused_files(
     commit: str,
     is_coming: _IsIncoming = never_new,
     filtered: Container[str] = (),
-) -> Iterator[Leak]:
+) -> Iterator[tuple[AddedBlob, Leak]]:
     """Yield the files among ``changes`` that may not be public, by the settings and schemas at ``commit``."""
     if not changes:
         return
@@ -269,13 +272,29 @@ def _refused_files(
         for change in changes:
             earlier = partial(_replaced_by, root, change) if is_coming(change.commit) else None
             content = reader.read(change.blob) or b""
+            # A staged record can still be split. One that is committed already has to be scanned.
+            is_staged = earlier and not change.commit
+            if (
+                is_staged
+                and admission.is_limited(change.path)
+                and _newly_exceeds_limits(root, change, content)
+            ):
+                yield change, LeakScanner().refuse_over_limit(printable(change.path))
+                continue
             is_filtered = change.path in filtered or is_pointer(content)
             if is_filtered and earlier and admission.must_be_unfiltered(change.path):
                 leaks = [filter_refusal(change.path)]
             else:
                 leaks = list(refusals(admission, change.path, content, earlier))
             for leak in leaks:
-                yield leak._replace(where=_location("commit", change.commit))
+                yield change, leak._replace(where=_location("commit", change.commit))
+
+
+def _newly_exceeds_limits(root: Path, change: AddedBlob, content: bytes) -> bool:
+    """Return whether a file exceeds a size limit. A stored file that does so may still be moved or masked."""
+    if not exceeds_limits(change.path, content):
+        return False
+    return not any(exceeds_limits(*earlier) for earlier in _replaced_by(root, change))
 
 
 def allowances_at(root: Path, commit: str) -> Allowlist:
@@ -357,8 +376,6 @@ def _scan_files(
         location = _location("commit", change.commit)
         if isinstance(content, int):
             leaks = [scanner.refuse_unopened(name, location)]
-        elif additions.is_staged and context.holds(name) and has_too_many_rows(name, content):
-            leaks = [scanner.refuse_long_table(name)]
         elif is_shipped_schema(name, content):
             leaks = []
         else:

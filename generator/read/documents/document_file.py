@@ -29,6 +29,7 @@ from generator.core.values.table import NO_TITLES, Table, TableTitles
 from generator.core.values.village import Village
 from generator.read.documents.document_keys import KeyedRow, main_list
 from generator.read.folders.stored_files import format_of
+from generator.read.formats.yaml_table import too_many_keys
 from generator.read.tables.csv_file import decode_csv
 from generator.read.tables.row_doubts import PUNCTUATION, as_note, limit_notes
 from generator.read.tables.table_reader import TableReader
@@ -99,7 +100,7 @@ def read_document(
         for field in schema.fields:
             keys.update(keys_of(field, schema))
     if typed.problems and _is_yaml(file):
-        typed = parse_yaml(text, keys)
+        typed = typed_document(text, file, head.schema, schemas, lambda text: parse_yaml(text, keys), limits)
     document = full_form(typed, head.schema, schemas, file)
     table, tables, findings = _read_tables(document, file, head, parts, keys)
     main = main_list(schemas)
@@ -172,7 +173,9 @@ def typed_document(
     A kind of document that has no main list (candidates or articles) is always parsed as YAML.
     """
     if _is_yaml(file) or not main_list(parts):
-        return parse_yaml(text)
+        document = parse_yaml(text)
+        problem = too_many_keys(document, limits)
+        return YamlText(None, {}, (problem,)) if problem else document
     # These readers are slow to load, and few files need them.
     if format_of(file) == "csv" and parts[main_list(parts)].is_rule_book:
         from generator.read.documents.rules_table import rules_table_document

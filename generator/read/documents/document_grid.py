@@ -22,7 +22,7 @@ def document_grid(text: str, schema: TableSchema, limits: ReadLimits) -> Grid:
     grid, matches = committed_grid(text, Vocabulary(schema).field_called, len(schema.short.ask), limits)
     if not matches and grid.width == 1:
         # A header of candidates' names has no known word that would reveal its separator.
-        grid = grid_by_shape(text)
+        grid = grid_by_shape(text, limits)
     filled = [index for index in range(len(grid.rows)) if row_texts(grid, index)]
     if len(filled) > limits.tally_rows:
         raise TextProblem("rows-too-many", filled[limits.tally_rows] + 1, {"limit": limits.tally_rows})

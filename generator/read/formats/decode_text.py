@@ -121,10 +121,16 @@ def _guess(content: bytes, encodings: tuple[str, ...]) -> tuple[Decoded, ...]:
     return read_as(content, *likeliest_encodings(content, encodings))
 
 
+def filled_length(text: str, separator: str = "") -> int:
+    """Return the length of a table's text without the empty rows at its end."""
+    # Stripping plain white space first is many times faster.
+    return len(text.rstrip().rstrip(_EMPTY_ROW + separator))
+
+
 def _without_long_tail(reading: Decoded) -> Decoded:
     """Return a reading without most of the empty rows at its end, of which Excel may save a million."""
     text = reading.text
-    filled = len(text.rstrip(_EMPTY_ROW))
+    filled = filled_length(text)
     if len(text) - filled <= _LONG_TAIL:
         return reading
     line_end = _LINE_END.search(text, filled + _KEPT_TAIL)

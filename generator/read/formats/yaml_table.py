@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
+from itertools import islice
 from typing import Any, NamedTuple
 
 from generator.core.config.strict_yaml.yaml_document import read_yaml
@@ -17,6 +18,7 @@ from generator.core.config.strict_yaml.yaml_edit import with_entries
 from generator.core.config.strict_yaml.yaml_result import YamlPath, YamlProblem, YamlText
 from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
+from generator.core.values.size_limits import LIMITS, ReadLimits
 from generator.read.formats.cells.normalise_label import folded, plain_heading
 from generator.read.formats.cells.text_file import COLUMN_LIMIT, ROW_LIMIT
 from generator.read.formats.csv_text import format_csv
@@ -158,6 +160,14 @@ def size_problem(text: str) -> YamlProblem | None:
     return next((problem for problem in problems if problem.code in _SIZE_CODES), None)
 
 
+def too_many_keys(document: YamlText, limits: ReadLimits) -> YamlProblem | None:
+    """Return the problem of a document with more top-level keys than it could have rows in CSV."""
+    if not isinstance(document.value, dict) or len(document.value) <= limits.tally_rows:
+        return None
+    key = list(document.value)[limits.tally_rows]
+    return YamlProblem("rows-too-many", document.line_of(key), {"limit": str(limits.tally_rows)})
+
+
 def may_be_yaml_table(text: str) -> bool:
     """Return whether ``text`` is a YAML list at first sight, alone or under one of its keys."""
     # Most CSV files begin with a heading, and the commit hook then need not compile the pattern.
@@ -180,6 +190,10 @@ def read_yaml_table(text: str) -> YamlTable | list[YamlProblem]:
     second_key = None
     entries = document.value
     list_keys = _list_keys(entries)
+    titles = tuple(islice(title_lines(document, list_keys), _MOST_TITLE_LINES + 1)) if list_keys else ()
+    may_be_table = list_keys and len(titles) <= _MOST_TITLE_LINES
+    if not may_be_table and (problem := too_many_keys(document, LIMITS)):
+        return [problem]
     if are_sides(list_keys):
         list_key, second_key = list_keys
         entries = entries[list_key] + entries[second_key]
@@ -190,7 +204,6 @@ def read_yaml_table(text: str) -> YamlTable | list[YamlProblem]:
         entries = entries[list_key]
     if not isinstance(entries, list) or not may_be_yaml_table(text):
         return [_shape_problem(document.line_of(list_key or ""), _("the file is not one list of entries"))]
-    titles = tuple(title_lines(document, list_keys)) if list_keys else ()
     if len(titles) > _MOST_TITLE_LINES:
         line = document.line_of(*titles[_MOST_TITLE_LINES].path)
         return [_shape_problem(line, _("there are too many keys beside the list"))]

@@ -41,14 +41,14 @@ def committed_grid(
     return with_joined_digits(split_text(text, separator, "", _cell, limits)), matches
 
 
-def grid_by_shape(text: str) -> Grid:
+def grid_by_shape(text: str, limits: ReadLimits = LIMITS) -> Grid:
     """Return the grid of a file whose headings are unknown; raises TextProblem."""
     text = _SEPARATOR_LINE.sub("", text)
 
     def split_rows(separator: str) -> int:
         return sum(len(cells) > 2 for _index, cells in early_rows(text[:_HEAD_CHARACTERS], separator))
 
-    return split_text(text, max(SEPARATORS, key=split_rows), "", _cell, LIMITS)
+    return split_text(text, max(SEPARATORS, key=split_rows), "", _cell, limits)
 
 
 def committed_tables(

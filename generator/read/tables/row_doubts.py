@@ -8,6 +8,7 @@ from generator.core.language import _, translate_term
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import TableSchema
 from generator.core.values.resource import Resource
+from generator.core.values.size_limits import LIMIT_CODES
 from generator.read.formats.cells.row_words import Role
 
 # The codes of findings that are reported once for a whole column, rather than for each cell.
@@ -27,7 +28,6 @@ UNSUMMED = "sheet-other-list"
 _WITHOUT_SUM = (*_DOUBTFUL_TOTALS, UNSUMMED)
 # The codes of the warnings about a list of persons that put its public totals in doubt.
 DOUBTS_OF_A_LIST = ("repeated", *_WITHOUT_SUM)
-_ABOVE_A_LIMIT = ("columns-too-many", "rows-too-many", "file-too-large", "markup-too-much")
 _NAMES = {
     Role.OPENING: ("上月结转",),
     Role.CLOSING: ("本月结余",),
@@ -144,7 +144,8 @@ def limit_notes(findings: Sequence[Finding]) -> list[Finding]:
             answer=finding.hint,
         )
         for finding in findings
-        if finding.code in _ABOVE_A_LIMIT
+        # The limit of one column is not new, and does not prevent reading the file.
+        if finding.code in LIMIT_CODES and not finding.place.column
     ]
 
 

@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 
+from generator.core.config.county_config import load_config
 from generator.importer.documents.reading.yaml_record import is_yaml_document
 from generator.importer.workbooks.open_file import open_workbook
 from generator.read.formats.cells.grid import text_cell
 from generator.read.formats.cells.text_file import ROW_LIMIT, TextProblem, split_text
 from generator.read.formats.decode_text import decode_or_none
 from generator.read.formats.yaml_table import read_yaml_table
+from tests.support.importer.making import repacked, xlsx
+from tests.support.pages.drawing import SmallCounty, open_village
 
 TABLE = "date,description,income\n2026-10-01,Rent,5\n"
 LAST_ROW = "2026-10-02,Fees,6\n"
@@ -30,6 +35,47 @@ def test_a_row_after_many_empty_ones_is_refused_rather_than_dropped():
     with pytest.raises(TextProblem) as caught:
         split_text(text, ",", "", text_cell)
     assert caught.value.code == "rows-too-many"
+
+
+def test_empty_rows_beyond_the_limit_are_dropped_whatever_their_separator():
+    grid = split_text("a|b\n" + "|\n" * ROW_LIMIT, "|", "", text_cell)
+
+    assert len(grid.rows) == 1
+
+
+def test_a_workbook_with_a_huge_cell_is_refused():
+    content = repacked(xlsx([["huge"]]), lambda _name, part: part.replace(b"huge", b"a" * 100_001))
+
+    assert [entry.finding.code for entry in open_workbook(content, "a.xlsx")[1]] == ["cell-too-long"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("file", "text", "code"),
+    [
+        (
+            "finance/2026-09.csv",
+            f"日期,摘要,收入,支出\n2026-09-01,上月结转,900,\n制表人：{'修' * 100_001}\n",
+            "cell-too-long",
+        ),
+        (
+            "village_rules/2026.yaml",
+            "title: Rules\narticles: [Be kind.]\n" + "".join(f"k{n}: a\n" for n in range(2_000)),
+            "rows-too-many",
+        ),
+    ],
+    ids=["cell", "keys"],
+)
+def test_a_published_file_above_a_limit_stays_online(tmp_path: Path, file: str, text: str, code: str):
+    county = SmallCounty(tmp_path)
+    county.put(file, text)
+    item = file.partition("/")[0]
+    (new,) = county.book().items[item]
+    county.log_as_published(file)
+    (published,) = open_village(load_config(tmp_path), "liuhe").items[item]
+
+    assert code in [finding.code for finding in new.findings if finding.is_error]
+    assert not published.is_held_back
 
 
 def test_too_many_yaml_keys_are_refused_before_each_is_searched_for():

@@ -1,4 +1,4 @@
-"""A table with too many rows goes unscanned only where it is refused."""
+"""A record that exceeds a size limit goes unscanned only where it is refused."""
 
 from __future__ import annotations
 
@@ -9,7 +9,8 @@ import pytest
 
 from generator.privacy.allowlist import Allowlist, AllowlistEntry
 from generator.privacy.scan.scan_git import scan_range, scan_staged
-from generator.read.formats.cells.text_file import ROW_LIMIT, has_too_many_rows
+from generator.read.formats.cells.text_file import ROW_LIMIT
+from generator.read.formats.exceeded_limits import exceeds_limits
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.privacy.planted import number
@@ -37,7 +38,7 @@ def staged(folder: Path, file: str) -> Repo:
     [("a,b\n", "", False), ("a,b\r", "a,b", True), ("a;b\n", ";\n\n", False), ('"a\nb",c\n', "", False)],
 )
 def test_only_a_filled_row_beyond_the_limit_is_too_many(row: str, end: str, is_long: bool) -> None:
-    assert has_too_many_rows("a.CSV", (row * ROW_LIMIT + end).encode("utf-16")) == is_long
+    assert exceeds_limits("a.CSV", (row * ROW_LIMIT + end).encode("utf-16")) == is_long
 
 
 def test_a_commit_is_refused_even_if_unreadable_files_are_allowed(tmp_path: Path) -> None:
@@ -45,7 +46,7 @@ def test_a_commit_is_refused_even_if_unreadable_files_are_allowed(tmp_path: Path
 
     leaks = allowlist.keep(scan_staged(staged(tmp_path, LEDGER).root), date(2026, 10, 1))
 
-    assert [(leak.file, leak.is_error, leak.where) for leak in leaks] == [(LEDGER, True, "too-many-rows")]
+    assert [(leak.file, leak.is_error, leak.where) for leak in leaks] == [(LEDGER, True, "over-limit")]
 
 
 def test_a_staged_table_that_is_not_a_record_is_scanned_to_its_end(tmp_path: Path) -> None:
@@ -59,6 +60,20 @@ def test_a_table_that_is_already_committed_is_scanned_to_its_end(tmp_path: Path)
     repo.git("commit", "--quiet", "--message", "记录")
 
     assert [leak.line for leak in scan_range(repo.root, "HEAD~1..HEAD", is_push=True)] == [LAST_LINE]
+
+
+def test_a_stored_table_may_be_moved_and_is_scanned_to_its_end(tmp_path: Path) -> None:
+    repo = staged(tmp_path, LEDGER)
+    repo.git("commit", "--quiet", "--message", "记录")
+    repo.git("mv", LEDGER, LEDGER.replace("2026-09", "2026-10"))
+
+    assert [leak.line for leak in scan_staged(repo.root)] == [LAST_LINE]
+
+
+def test_a_long_note_is_scanned_to_its_end(tmp_path: Path) -> None:
+    leaks = scan_staged(staged(tmp_path, f"{VILLAGE}/notes.md").root)
+
+    assert [leak.line for leak in leaks] == [LAST_LINE]
 
 
 def test_check_fails_and_reports_that_the_table_was_not_scanned(tmp_path: Path) -> None:

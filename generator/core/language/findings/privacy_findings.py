@@ -205,7 +205,7 @@ REASONS: dict[str, str] = {
     "symlink": N_("is a link, which was not followed"),
     "no-text": N_("is a scanned image without text"),
     "too-large": N_("too large (or too large when unpacked) to be read in full"),
-    "too-many-rows": N_("too many rows (split the table by period)"),
+    "over-limit": N_("exceeds a limit on rows, columns or length (cunwu check shows which)"),
     "unclear": N_("some of the text in the picture is too faint to read"),
     "unread-code": N_("a QR code could not be read"),
     "no-code-reader": N_(

@@ -72,6 +72,11 @@ class Admission:
         """Return what the county does with the file at ``path``."""
         return self._layout.placement(path).use
 
+    def is_limited(self, path: str) -> bool:
+        """Return whether the size limits of records apply to ``path``. A note or a page may be longer."""
+        placement = self._layout.placement(path)
+        return placement.use is Use.RECORD or (placement.is_content and format_of(path) == "csv")
+
     def must_be_unfiltered(self, path: str) -> bool:
         """Return whether ``path`` is among the records or is a setting, which git must store as it is."""
         placement = self._layout.placement(path)

@@ -4,17 +4,19 @@ from __future__ import annotations
 
 import csv
 import io
+import re
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import lru_cache
 from itertools import compress, islice, pairwise
 from typing import TYPE_CHECKING
 
+from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.size_limits import LIMITS, ReadLimits
 from generator.read.formats.cells.swallowed_rows import swallows_rows
-from generator.read.formats.decode_text import decode_or_none, readings
+from generator.read.formats.decode_text import filled_length, readings
 from generator.read.formats.text_encodings import Decoded
 
 if TYPE_CHECKING:
@@ -29,7 +31,8 @@ DELIMITERS = (",", "\t", ";")
 _LOOK_ALIKES = ("，", "|", "；")
 _DOS_END = b"\x1a"
 _SAMPLE_LINES = 200
-_SAMPLE_CHARACTERS = 100_000
+_SAMPLE_CHARACTERS = 1_000_000
+_LINE = lazy_regex(r"[^\r\n]*+(?:\r\n?|\n)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,18 +63,6 @@ def swallowing_lines(text: str, separator: str) -> list[int]:
     return [line for line, row in enumerate(_rows_of(text, separator), 1) if swallows_rows(row, separator)]
 
 
-def has_too_many_rows(name: str, content: bytes) -> bool:
-    """Return whether the file is a CSV table with a filled row beyond ``ROW_LIMIT``."""
-    if not name.lower().endswith(".csv") or max(content.count(b"\n"), content.count(b"\r")) < ROW_LIMIT:
-        return False
-    text = decode_or_none(content.removesuffix(_DOS_END)) or ""
-    try:
-        rows = _rows_of(text, delimiter_of(text[:_SAMPLE_CHARACTERS]))
-        return any("".join(row).strip() for row in islice(rows, ROW_LIMIT, None))
-    except csv.Error:
-        return False
-
-
 def written_rows(text: str, separator: str) -> tuple[str, ...]:
     """Return the text of each row, which may span several lines; nothing if ``text`` is not valid CSV."""
     lines = io.StringIO(text, newline="").readlines()
@@ -84,10 +75,32 @@ def written_rows(text: str, separator: str) -> tuple[str, ...]:
     return tuple(rows)
 
 
-def _rows_of(text: str, separator: str) -> Reader:
+def _rows_of(text: str, separator: str, lines: Iterable[str] | None = None) -> Reader:
+    if lines is None:
+        lines = io.StringIO(text, newline="")
     # Only a quoted cell needs the space before it skipped.
     skips = f'{separator} "' in text
-    return csv.reader(io.StringIO(text, newline=""), delimiter=separator, strict=True, skipinitialspace=skips)
+    return csv.reader(lines, delimiter=separator, strict=True, skipinitialspace=skips)
+
+
+def _within_row_limit(text: str, separator: str) -> str:
+    """Return the text of the first ``ROW_LIMIT`` rows; raises TextProblem if a later row is filled."""
+    if text.count("\n") + text.count("\r") < ROW_LIMIT:
+        return text
+    # The text may have millions of lines, so only those that are parsed are split off.
+    lines = map(re.Match.group, _LINE.finditer(text))
+    reader = _rows_of(text, separator, lines)
+    try:
+        last_row = next(islice(reader, ROW_LIMIT - 1, None), None)
+    except csv.Error:
+        # The caller reports a syntax error when it reaches that row.
+        return text
+    if last_row is None:
+        return text
+    end = next(islice(_LINE.finditer(text), reader.line_num - 1, None)).end()
+    if filled_length(text, separator) > end:
+        raise TextProblem("rows-too-many", ROW_LIMIT + 1, {"limit": ROW_LIMIT})
+    return text[:end]
 
 
 def _narrowed_rows(text: str, separator: str, limit: int) -> Iterator[list[str]]:
@@ -117,31 +130,41 @@ def _filled_columns(text: str, separator: str, limit: int) -> list[int]:
     return sorted(filled)
 
 
-def split_text(
-    text: str, separator: str, name: str, cell_of: Callable[[str], Cell], limits: ReadLimits = LIMITS
-) -> Grid:
-    """Return the grid of a text whose cells ``separator`` divides; raises TextProblem."""
-    from generator.read.formats.cells.grid import AREA_LIMIT, BLANK, Grid
+def split_rows(
+    text: str, separator: str, name: str, limits: ReadLimits = LIMITS
+) -> tuple[list[list[str]], int]:
+    """Return the rows up to the last filled one, and the length of the longest; raises TextProblem."""
+    from generator.read.formats.cells.damaged_text import CELL_LIMIT
+    from generator.read.formats.cells.grid import AREA_LIMIT
 
+    text = _within_row_limit(text, separator)
     rows: list[list[str]] = []
     width = height = 0
     line = 0
     try:
         for line, row in enumerate(_narrowed_rows(text, separator, limits.columns), 1):
-            if line <= ROW_LIMIT:
-                rows.append(row)
+            rows.append(row)
             if not "".join(row).strip():
                 continue
             height = line
             width = max(width, len(row))
-            if height > ROW_LIMIT:
-                raise TextProblem("rows-too-many", ROW_LIMIT + 1, {"limit": ROW_LIMIT})
+            if max(map(len, row)) > limits.cell_characters:
+                raise TextProblem("cell-too-long", line, {"limit": CELL_LIMIT})
             # Every row becomes as long as the longest.
             if width * height > AREA_LIMIT:
                 raise TextProblem("sheet-too-large", height, {"sheet": name, "limit": AREA_LIMIT})
     except csv.Error:
         raise TextProblem("csv-syntax", line + 1) from None
-    del rows[height:]
+    return rows[:height], width
+
+
+def split_text(
+    text: str, separator: str, name: str, cell_of: Callable[[str], Cell], limits: ReadLimits = LIMITS
+) -> Grid:
+    """Return the grid of a text whose cells ``separator`` divides; raises TextProblem."""
+    from generator.read.formats.cells.grid import BLANK, Grid
+
+    rows, width = split_rows(text, separator, name, limits)
     cell_of = lru_cache(maxsize=4096)(cell_of)
     grid = [[*map(cell_of, row[:width]), *[BLANK] * (width - len(row))] for row in rows]
     return Grid(name, grid, widths=tuple(map(len, rows)), separator=separator)
@@ -170,7 +193,7 @@ def null_line(content: bytes, text: str | None) -> int:
 
 def delimiter_of(text: str) -> str:
     """Return the delimiter that splits the most lines into the most cells at equal width."""
-    lines = [line for line in text.splitlines()[:_SAMPLE_LINES] if line.strip()]
+    lines = [line for line in text[:_SAMPLE_CHARACTERS].splitlines()[:_SAMPLE_LINES] if line.strip()]
     best = max(DELIMITERS, key=lambda delimiter: _evenness(lines, delimiter))
     if 2 * sum(best in line for line in lines) > len(lines):
         return best
