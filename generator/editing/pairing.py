@@ -8,8 +8,8 @@ from difflib import SequenceMatcher
 
 from generator.core.values.item import Field, TableSchema
 from generator.core.values.names import standard_choice
-from generator.editing.continued_rows import ContinuedRows
 from generator.editing.own_notation import number_in
+from generator.read.tables.pair_rows import KnownRow, pair_rows
 from generator.read.tables.row_matching import Row
 
 Cells = Mapping[str, str]
@@ -29,28 +29,24 @@ def comparable_row(fields: Sequence[Field], cells: Cells) -> Row:
 
 
 def paired_rows(schema: TableSchema, old: Sequence[Cells], new: Sequence[Cells]) -> dict[int, int]:
-    """Return the index of the old row for each new row that has one."""
-    keys = [field for field in schema.fields if field.name in schema.primary_key]
+    """Return the index of the old row for each new row that may inherit its comments and unread cells."""
     facts = [field for field in schema.fields if not field.is_derived and field.name != schema.rows.counter]
-    fields = [*facts, *keys]
-    before = {index: comparable_row(fields, cells) for index, cells in enumerate(old)}
-    after = {index: comparable_row(fields, cells) for index, cells in enumerate(new)}
-    pairing = ContinuedRows(facts, before, after)
-    columns = range(len(fields))
-    pairing.pair_equal(columns)
-    pairing.pair_equal(columns[: len(facts)])
-    if keys:
-        for formers, indexes in pairing.groups(columns[len(facts) :]):
-            for index, former in zip(indexes, formers, strict=False):
-                if _may_inherit(facts, before[former], after[index]):
-                    pairing.pair([(index, former)])
-    pairs = pairing.complete().items()
-    return {index: former for index, former in pairs if _may_inherit(facts, before[former], after[index])}
+
+    def known(cells: Cells) -> KnownRow:
+        return KnownRow(comparable_row(facts, cells), cells.get(schema.rows.counter, ""))
+
+    before = dict(enumerate(map(known, old)))
+    after = dict(enumerate(map(known, new)))
+    return {
+        index: former
+        for index, former in pair_rows(facts, before, after).items()
+        if _may_inherit(facts, before[former].cells, after[index].cells)
+    }
 
 
 def _may_inherit(facts: Sequence[Field], old: Row, new: Row) -> bool:
     """Return whether the unread cells of ``old``, which may concern a person, belong beside ``new``."""
-    filled = [(field, was, now) for field, was, now in zip(facts, old, new, strict=False) if was and now]
+    filled = [(field, was, now) for field, was, now in zip(facts, old, new, strict=True) if was and now]
     changed = [field.role for field, was, now in filled if was != now]
     # A name that is a row's only change is taken for a corrected spelling.
     return 2 * len(changed) <= len(filled) and ("person" not in changed or len(changed) == 1)

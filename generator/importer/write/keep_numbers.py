@@ -9,12 +9,14 @@ from itertools import count
 from generator.check.row_rules import Continuous
 from generator.compare.changes.rows.running_numbers import is_cited
 from generator.core.config.county_config import CountyConfig
-from generator.core.values.item import DisclosureItem, Field
+from generator.core.values.item import DisclosureItem, Field, TableSchema
+from generator.editing.pairing import comparable_row
 from generator.importer.recognise.parsed_table import ParsedTable
 from generator.importer.staging.import_target import path_of
 from generator.importer.staging.stored_rows import stored_rows
-from generator.importer.write.keep_parties import names_beside
-from generator.importer.write.paired_rows import paired_rows
+from generator.importer.staging.table_csv import Row
+from generator.importer.write.keep_parties import Names, names_beside
+from generator.read.tables.pair_rows import KnownRow, pair_rows
 
 _LONGEST_NUMBER = 6
 
@@ -28,7 +30,6 @@ def with_kept_numbers(
     is_own_file: bool = False,
 ) -> ParsedTable:
     """Return ``draft`` with the number that each row has in the existing file; a new row gets the next.
-
 
     Receipts, questions and the page of corrections all name a row by its number, so an inserted row must
     not shift the others, nor get a number that is still ``referred`` to. If there is no file, the table that
@@ -47,9 +48,10 @@ def with_kept_numbers(
     old, new = ([row[index] for row in rows] for rows in (before, after))
     if not _are_numbers(old) or not _are_numbers(new) or not _is_row_counter(draft.item, key, new):
         return draft
-    pairs = paired_rows(
-        draft.item, key, before, after, names_beside(draft, content, config), is_own_file=is_own_file
-    )
+    if is_own_file and set(old) == set(new):
+        return draft
+    names = names_beside(draft, content, config)
+    pairs = _paired_rows(schema, key, before, after, names, has_numbers=is_own_file)
     if not pairs:
         return draft
     numbers = _numbers(old, new, pairs, {int(text) for text in referred if _are_numbers([text])})
@@ -58,6 +60,34 @@ def with_kept_numbers(
         for record, written, number in zip(draft.records, new, numbers, strict=True)
     )
     return replace(draft, records=tuple(records))
+
+
+def _paired_rows(
+    schema: TableSchema,
+    key: Field,
+    before: Sequence[Row],
+    after: Sequence[Row],
+    names: Names,
+    *,
+    has_numbers: bool,
+) -> dict[int, int]:
+    """Return the index in ``before`` of each row of ``after`` that continues a stored row."""
+    compared = []
+    for field in schema.fields:
+        is_ignored = field is key or field.is_optional or field.is_derived or field.role == "balance"
+        if not is_ignored:
+            compared.append(field)
+    columns = [field.name for field in schema.fields]
+
+    def known(rows: Sequence[Row], parties: Mapping[int, Sequence[str]]) -> dict[int, KnownRow]:
+        known_rows = {}
+        for index, row in enumerate(rows):
+            cells = dict(zip(columns, row, strict=True))
+            number = cells[key.name] if has_numbers else ""
+            known_rows[index] = KnownRow(comparable_row(compared, cells), number, parties.get(index, ()))
+        return known_rows
+
+    return pair_rows(compared, known(before, names[0]), known(after, names[1]))
 
 
 def _are_numbers(cells: Sequence[str]) -> bool:

@@ -1,8 +1,8 @@
-"""The steps by which the rows of two versions of a table are paired, the most certain first."""
+"""Keeps track of which rows of two versions are paired so far, and groups the others by their cells."""
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 
 Row = tuple[str, ...]
 
@@ -35,27 +35,7 @@ class RowMatching:
                 groups.setdefault(cells_in(row, columns), ([], []))[side].append(index)
         return groups.values()
 
-    def pair_equal(self, columns: Sequence[int], among: Container[int] | None = None) -> None:
-        """Pair, in order, the rows that are equal in ``columns``. ``among`` restricts the new rows."""
+    def pair_equal(self, columns: Sequence[int]) -> None:
+        """Pair, in order, the rows that are equal in ``columns``."""
         for before, after in self.groups(columns):
-            self.pair(
-                zip((index for index in after if among is None or index in among), before, strict=False)
-            )
-
-    def pair_edited(self, matter: Sequence[int], label: Sequence[int], text_columns: Sequence[int]) -> None:
-        """Pair similar rows that were edited in place, before matching by content can confuse them.
-
-        A corrected amount may happen to equal the old amount of a similar row, or two amounts may have been
-        swapped. So rows that are equal in the columns ``matter`` are paired in order if their ``label``
-        columns are unchanged, and at least one of them has an old row's content. The exception is a group in
-        which most, but not all, of the content (``text_columns``) reappears, which suggests that the rows
-        have shifted.
-        """
-        for before, after in self.groups(matter):
-            old = [self.old[index] for index in before]
-            new = [self.new[index] for index in after]
-            known = {cells_in(row, text_columns) for row in old}
-            moved = sum(cells_in(row, text_columns) in known for row in new)
-            has_same_labels = [cells_in(row, label) for row in old] == [cells_in(row, label) for row in new]
-            if moved and (2 * moved <= len(after) or moved == len(after)) and has_same_labels:
-                self.pair(zip(after, before, strict=True))
+            self.pair(zip(after, before, strict=False))

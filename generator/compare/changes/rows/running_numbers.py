@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
-
 from generator.check.arithmetic.derived_amounts import series_columns
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import DisclosureItem, TableSchema
@@ -13,32 +11,13 @@ from generator.read.formats.cells.header_names import SERIAL
 _NUMBER = lazy_regex(r"(.{0,20}?)([0-9]{1,9})([^0-9]{0,2})")
 
 
-class RunningNumber(NamedTuple):
-    """A serial number such as "No-007a": its ``value``, and the text ``before`` and ``after`` the digits."""
-
-    before: str
-    value: int
-    after: str
-
-    def plus(self, step: int) -> RunningNumber:
-        """Return this number increased by ``step``, with the same prefix and suffix."""
-        return RunningNumber(self.before, self.value + step, self.after)
-
-
-def read_running_number(text: str) -> RunningNumber | None:
-    """Split a cell at its last number; None if it has none, or more than two characters follow it."""
-    match = _NUMBER.fullmatch(text)
-    return RunningNumber(match[1], int(match[2]), match[3]) if match else None
-
-
 def step_between(first: str, second: str) -> int | None:
     """Return ``second`` minus ``first``; None unless both are numbers with the same prefix and suffix."""
-    number = read_running_number(first)
-    other = read_running_number(second)
-    if number is None or other is None:
+    number = _NUMBER.fullmatch(first)
+    other = _NUMBER.fullmatch(second)
+    if number is None or other is None or number.group(1, 3) != other.group(1, 3):
         return None
-    step = other.value - number.value
-    return step if number.plus(step) == other else None
+    return int(other[2]) - int(number[2])
 
 
 def is_cited(item: DisclosureItem, column: str) -> bool:

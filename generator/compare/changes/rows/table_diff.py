@@ -9,7 +9,7 @@ from itertools import compress
 from operator import lt, ne
 
 from generator.compare.changes.rows.match_columns import ColumnMatch, match_columns
-from generator.compare.changes.rows.renumbered_rows import pair_rows
+from generator.compare.changes.rows.replaced_table import is_replaced
 from generator.compare.changes.rows.text_table import (
     CompareProblem,
     RawRow,
@@ -20,7 +20,9 @@ from generator.compare.changes.rows.text_table import (
     parse_rows,
 )
 from generator.core.language import _, join_list
-from generator.core.values.item import TableSchema
+from generator.core.values.item import Field, TableSchema
+from generator.read.tables.pair_rows import KnownRow, pair_rows
+from generator.read.tables.row_matching import cells_in
 
 
 @dataclass(frozen=True, slots=True)
@@ -154,7 +156,7 @@ class _Matcher:
             if (not side or keys is not old_keys) and not _are_unique(keys):
                 return self._duplicate(side, keys, key)
         if is_running and old_only and new_only:
-            pairs = self._followed(old_only, new_only, new_keys)
+            pairs = self._followed(old_only, new_only, old_keys, new_keys)
         else:
             formers = {old_keys[position]: position for position in old_only}
             pairs = {index: formers[new_keys[index]] for index in new_only if new_keys[index] in formers}
@@ -178,14 +180,33 @@ class _Matcher:
             is_reordered=is_moved,
         )
 
-    def _followed(self, old: list[int], new: list[int], keys: Sequence[str | Row]) -> dict[int, int]:
-        """Match possibly renumbered rows by content; return a map from new row indexes to old ones."""
-        before, after = (
-            {index: self._normalised(side, index) for index in positions}
-            for side, positions in enumerate((old, new))
-        )
-        numbers = [key if isinstance(key, str) else key[0] for key in keys]
-        return pair_rows(before, after, self._columns.common, self._schema, numbers)
+    def _followed(
+        self, old: list[int], new: list[int], old_keys: Sequence[str | Row], new_keys: Sequence[str | Row]
+    ) -> dict[int, int]:
+        """Map the differing ``new`` rows to the ``old`` ones, which may have had other numbers."""
+        names = self._columns.common
+        (key,) = self._schema.primary_key
+        declared = {field.name: field for field in self._schema.fields}
+        fields = [declared.get(name) or Field(name, "string", {}) for name in names if name != key]
+        # Derived cells change when a row above is added or removed, so they do not identify a row.
+        fields = [field for field in fields if not field.is_derived and field.role != "balance"]
+        columns = [names.index(field.name) for field in fields]
+
+        def known(side: int, index: int) -> KnownRow:
+            cells = self._normalised(side, index)
+            return KnownRow(cells_in(cells, columns), cells[names.index(key)])
+
+        before = {index: known(0, index) for index in old}
+        after = {index: known(1, index) for index in new}
+        formers = {key: index for index, key in enumerate(old_keys)}
+        unchanged = {index: formers[key] for index, key in enumerate(new_keys) if index not in after}
+        pairs = pair_rows(fields, before, after, unchanged)
+        if not unchanged:
+            rows = [(before[former].cells, after[index].cells) for index, former in pairs.items()]
+            is_ledger = self._schema.name_of("balance") in names
+            if is_replaced(fields, rows, min(len(old), len(new)), is_ledger=is_ledger):
+                return {}
+        return pairs
 
     def _differing_rows(self) -> tuple[list[int], list[int]]:
         """Return the indexes of the old and the new rows that may have been changed, added or removed."""
