@@ -164,7 +164,10 @@ def _stream(writer: PdfWriter, entries: str, content: bytes) -> str:
     stream = DecodedStreamObject()
     stream.set_data(content)
     stream.update(_dictionary(writer, entries))
-    return f"{writer._add_object(stream).idnum} 0 R "
+    # A clone gets an object number only if its original has this attribute.
+    stream.indirect_reference = None
+    added: Any = stream.clone(writer)
+    return f"{added.indirect_reference.idnum} 0 R "
 
 
 def _written(writer: PdfWriter) -> bytes:

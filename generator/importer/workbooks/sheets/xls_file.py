@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from decimal import Decimal
+from itertools import zip_longest
 from math import isfinite
 from typing import Any
 
@@ -27,12 +28,14 @@ from generator.read.formats.cells.grid import (
     unseen_zero,
 )
 from generator.read.formats.cells.number_format import BUILT_IN_FORMATS, is_red_colour, shows_red
-from generator.read.formats.office.xls_text import EXCEL_97, open_xls
+from generator.read.formats.office.xls_records import referenced_sheets, sheet_starts
+from generator.read.formats.office.xls_text import open_xls
 from generator.read.formats.office.zip_reader import UnpackError
 from generator.read.formats.text_piece import DAMAGED
 
 # The indexes of white in the palette.
 _WHITE = (1, 9)
+_EXCEL_97 = 80
 _SECONDS = 24 * 60 * 60
 
 
@@ -40,14 +43,21 @@ def read_old_grids(content: bytes) -> tuple[Grid, ...]:
     """Return the sheets of the BIFF workbook in ``content``; raises UnpackError or WorkbookTooLargeError."""
     workbook, stream = open_xls(content)
     try:
-        return tuple(_grid(workbook, stream, index) for index in range(workbook.nsheets))
+        starts = sheet_starts(stream)
+        names: dict[int | None, str] = dict(zip(starts, workbook.sheet_names(), strict=False))
+        referenced = None
+        if workbook.biff_version >= _EXCEL_97:
+            referenced = [names.get(position, "") for position in referenced_sheets(stream)]
+        # A file older than Excel 5 does not list its sheets.
+        sheets = zip_longest(range(workbook.nsheets), starts.values(), fillvalue=0)
+        return tuple(_grid(workbook, index, stream, start, referenced) for index, start in sheets)
     except WorkbookTooLargeError:
         raise
     except Exception as error:  # what xlrd raises on a file cut short depends on where the cut is
         raise UnpackError(DAMAGED) from error
 
 
-def _grid(workbook: Any, stream: bytes, index: int) -> Grid:
+def _grid(workbook: Any, index: int, stream: bytes, start: int, referenced: list[str] | None) -> Grid:
     sheet = workbook.sheet_by_index(index)
     if sheet.nrows * sheet.ncols > CELL_LIMIT:
         raise WorkbookTooLargeError(sheet.name, CELL_LIMIT)
@@ -56,9 +66,9 @@ def _grid(workbook: Any, stream: bytes, index: int) -> Grid:
     white_on_white = set()
     red = set()
     indented = set()
-    formulas = _formulas(workbook, index)
+    formulas = formula_texts(stream, start, referenced)
     red_colours = _red_colours(workbook)
-    ruled = ruled_ranges(stream, workbook._sh_abs_posn[index], red_colours)
+    ruled = ruled_ranges(stream, start, red_colours)
     for row in range(sheet.nrows):
         for column, cell in enumerate(sheet.row(row)):
             # A formula whose result was never saved leaves an empty text.
@@ -98,21 +108,6 @@ def _grid(workbook: Any, stream: bytes, index: int) -> Grid:
         red=frozenset(red),
         red_by_rule=ruled.red,
         indented=frozenset(indented),
-    )
-
-
-def _formulas(workbook: Any, index: int) -> dict[tuple[int, int], str]:
-    """Return the formulas of a sheet; xlrd itself keeps only their results."""
-    names = workbook.sheet_names()
-    sheet_names = {
-        position: names[sheet] for position, sheet in enumerate(workbook._all_sheets_map) if sheet >= 0
-    }
-    sheets = []
-    for source, first, last in workbook._externsheet_info:
-        is_one_local_sheet = source == workbook._supbook_locals_inx and first == last
-        sheets.append(sheet_names.get(first, "") if is_one_local_sheet else "")
-    return formula_texts(
-        workbook.mem, workbook._sh_abs_posn[index], sheets if workbook.biff_version >= EXCEL_97 else None
     )
 
 

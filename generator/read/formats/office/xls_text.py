@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import io
 from collections.abc import Iterator
-from typing import Any
 
+import olefile
 import xlrd
 from xlrd.book import Book
 from xlrd.sheet import Sheet as OldSheet
@@ -15,23 +15,26 @@ from generator.read.formats.office.xlsx_text import XlsxSheet, number_text, shee
 from generator.read.formats.office.zip_reader import UnpackError
 from generator.read.formats.text_piece import DAMAGED, ENCRYPTED, Extracted, Piece, unreadable
 
-EXCEL_97 = 80
-
 
 def open_xls(content: bytes) -> tuple[Book, bytes]:
     """Return the workbook in ``content``, its sheets still unread, and its records; raises UnpackError."""
     try:
+        stream = _workbook_stream(content)
+        # xlrd fails on a conditional format that sets a number format, an alignment or a protection.
         # Without formatting_info, xlrd leaves notes out; unless on_demand, it forgets the table of texts.
-        workbook: Any = xlrd.open_workbook(
-            file_contents=content, formatting_info=True, on_demand=True, logfile=io.StringIO()
+        workbook = xlrd.open_workbook(
+            file_contents=without_rules(stream), formatting_info=True, on_demand=True, logfile=io.StringIO()
         )
     except Exception as error:  # xlrd asserts, and raises whatever its arithmetic runs into
         raise UnpackError(ENCRYPTED if "encrypted" in str(error).lower() else DAMAGED) from error
-    stream = workbook.mem
-    if workbook.biff_version >= EXCEL_97:
-        # xlrd fails on a conditional format that sets a number format, an alignment or a protection.
-        workbook.mem = without_rules(stream, workbook._sh_abs_posn)
     return workbook, stream
+
+
+def _workbook_stream(content: bytes) -> bytes:
+    if not content.startswith(olefile.MAGIC):
+        return content
+    with olefile.OleFileIO(io.BytesIO(content)) as file:
+        return file.openstream("Workbook" if file.exists("Workbook") else "Book").read()
 
 
 def read_biff(content: bytes) -> Iterator[Extracted]:
@@ -63,6 +66,7 @@ def read_biff(content: bytes) -> Iterator[Extracted]:
         yield Piece(f"{name.name} {formula}", where="defined-name")
     if workbook.user_name:
         yield Piece(workbook.user_name, where="property:user_name")
+    # xlrd has no public way to list the texts that no cell uses, and they may be personal.
     for text in getattr(workbook, "_sharedstrings", None) or ():
         if text and text not in used:
             yield Piece(text, where="deleted-text")
