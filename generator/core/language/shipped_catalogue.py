@@ -1,5 +1,7 @@
 """Reads the package's own .po files quickly, because every command needs them before it starts.
 
+``gettext`` reads only compiled files, and cannot list their entries, which every other language needs.
+
 This reader checks nothing. The tests check the files, and compare its result with Babel's.
 """
 

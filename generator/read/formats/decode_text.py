@@ -41,6 +41,7 @@ def readings(content: bytes) -> tuple[Decoded, ...]:
     if possible is None:
         possible = _guess(content, CODE_PAGES)
         # Once the file is stored, ``decode`` cannot tell it from a published one, so the two must agree.
+        # The library alone also takes some English tables in Big5 for GB18030, which every county accepts.
         if len(possible) == 1 and published_reading(content) not in (None, *possible):
             possible += earlier_readings(content)
     return tuple(map(_without_long_tail, dict.fromkeys(possible)))
