@@ -90,12 +90,13 @@ class WorkflowRun:
         self.output += f"Artifacts named {wanted}: {len(archives)}\n"
         if len(archives) != 1 or self._github.is_pages_down:
             return False
-        shutil.rmtree(self._github.site, ignore_errors=True)
         with tarfile.open(archives[0]) as archive:
             # GitHub Pages refuses an archive that has links.
             if not all(member.isfile() or member.isdir() for member in archive):
                 return False
-            archive.extractall(self._github.site, filter="data")
+        shutil.rmtree(self._github.site, ignore_errors=True)
+        self._github.site.mkdir(parents=True)
+        subprocess.run(["tar", "-xf", archives[0], "-C", self._github.site], check=True)
         return True
 
     def _shell(self, script: str, step_variables: dict[str, str]) -> bool:
