@@ -12,6 +12,7 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Iterable, Mapping
+from functools import lru_cache
 from typing import NamedTuple
 
 _MARK = "xn--"
@@ -36,8 +37,15 @@ class OpenSchemes(NamedTuple):
 
 def without_words(name: str, words: Iterable[str]) -> str:
     """Return the letters of ``name`` that belong to none of ``words``."""
+    return _pattern_of(tuple(words)).sub("", name)
+
+
+# An import compares each name of a list with the same hundreds of words.
+@lru_cache(maxsize=32)
+def _pattern_of(words: tuple[str, ...]) -> re.Pattern[str]:
+    """Return a pattern that matches the longest of ``words``, or else a character that is not a letter."""
     known = map(re.escape, sorted(words, key=len, reverse=True))
-    return re.sub("|".join((*known, r"[\W\d_]")), "", name, flags=re.IGNORECASE)
+    return re.compile("|".join((*known, r"[\W\d_]")), re.IGNORECASE)
 
 
 def slug_of(name: str, listed: Mapping[str, str]) -> str:
