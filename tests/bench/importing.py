@@ -52,7 +52,7 @@ def yaml_list(count: int) -> bytes:
 def csv_rules(count: int) -> bytes:
     """Return village rules of ``count`` articles as a table."""
     articles = (f"{number},第{number}号地块不得堆放**垃圾**。\n" for number in range(1, count + 1))
-    return "".join(("adopted,2026-10-08\nnumber,text\n", *articles)).encode()
+    return "".join(("title,石桥村村规民约\nadopted,2026-10-08\nnumber,text\n", *articles)).encode()
 
 
 # Each file's name, which states no period, its writer, its sizes, and the options that import it.
