@@ -316,6 +316,8 @@ def require_valid_checks(catalogue: Catalogue) -> None:
 
     Checks across items come last, so that a mistake is reported in the schema that makes it.
     """
+    if catalogue.has_valid_checks:
+        return
     items = [item for versions in catalogue.versions.values() for item in versions]
     # Compare schemas by identity but items by value: each load creates a new item for a financial statement,
     # although its schema object stays the same.

@@ -7,7 +7,7 @@ import os
 import pickle
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import dataclass, fields, is_dataclass
+from dataclasses import dataclass, fields, is_dataclass, replace
 from datetime import date
 from decimal import Decimal
 from enum import Enum
@@ -68,6 +68,8 @@ def read_config(root: Path, program_digest: str = "") -> LoadedConfig:
 
     config = load_config(root)
     require_valid_checks(config.catalogue)
+    # The commands that take this configuration from the cache need not validate its checks again.
+    config = replace(config, catalogue=config.catalogue._replace(has_valid_checks=True))
     mkdocs_file = MkDocsFile(root)
     warnings = tuple(mkdocs_file.warnings)
     # Unused draft pages are reported here rather than among ``mkdocs_file.warnings``, so that they do not

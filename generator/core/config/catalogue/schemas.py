@@ -94,11 +94,13 @@ class Catalogue(NamedTuple):
     """All disclosure items, each with its versions; ``register`` describes publications.csv.
 
     ``digest`` identifies the county's own schema files. The log has it, so that they can be found in git.
+    ``has_valid_checks`` is true if a build has validated the options of the items' checks.
     """
 
     versions: Mapping[str, tuple[DisclosureItem, ...]]
     register: DisclosureItem
     digest: str = ""
+    has_valid_checks: bool = False
 
     def version(self, name: str, day: date) -> DisclosureItem | None:
         """Return the version of item ``name`` that governs ``day``, or None."""
