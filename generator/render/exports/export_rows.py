@@ -38,7 +38,7 @@ from generator.render.exports.export_tables import (
     columns_by_field,
     period_and_slug,
 )
-from generator.render.portal.dictionary_pages import KIND_TITLES
+from generator.render.parts.place_names import KIND_TITLES
 from generator.subjects.finance.ledger_file import LedgerFile
 from generator.subjects.finance.rows import EntryKind
 from generator.subjects.subsidies.batch import LISTS, list_batch

@@ -100,6 +100,8 @@ class ThemeTemplate:
         environment.loader = frame_loader(config.theme, custom_theme)
         environment.filters["url"] = url_from_base
         environment.globals["_"] = translate_message
+        # Jinja's optimiser takes longer than the few pages that the theme renders could save.
+        environment.optimized = False
         environment.bytecode_cache = TemplateCache(environment)
         environment.add_extension(EnglishMessages)
         environment.add_extension(StripIndent)

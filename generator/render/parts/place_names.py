@@ -7,7 +7,7 @@ from functools import lru_cache
 from itertools import product
 from typing import TYPE_CHECKING
 
-from generator.core.language import _, translate_term, with_qualifier
+from generator.core.language import N_, _, translate_term, with_qualifier
 from generator.core.names.pinyin import spelling, typed
 from generator.core.values.village import Township, Village
 from generator.read.grids.village_names import without_kind
@@ -16,6 +16,12 @@ from generator.render.parts.page_language import is_english_page
 if TYPE_CHECKING:
     from generator.render.village_summaries import VillageSummary
 
+KIND_TITLES = {
+    "village": N_("Village"),
+    "community": N_("Community"),
+    "township": N_("Township"),
+    "county": N_("County"),
+}
 # A proper name followed by a kind of place, such as 村 (village) or 镇 (town), which English pages omit. A
 # name of one character keeps the kind, as on maps: 王村 is Wangcun.
 _WITH_KIND = re.compile(r"(.{2,}?)(?:行政村|村|社区|嘎查|街道|镇|乡|县)")

@@ -24,6 +24,7 @@ from generator.core.values.item import CADENCES, DisclosureItem, TableSchema
 from generator.core.values.site import File, Page
 from generator.render.downloads.download_sets import download_sets, linked_downloads
 from generator.render.downloads.table_schemas import item_descriptor
+from generator.render.parts.place_names import KIND_TITLES
 from generator.render.portal.guide_page import guide_url
 from generator.render.portal.required_disclosures_page import codes_link
 from generator.render.portal.shown_columns import shown_aliases, shown_example, shown_name
@@ -32,12 +33,6 @@ from generator.render.renderer import Renderer
 DICTIONARY = "dictionary/"
 # The portal's address of the villagers' chapter. Item names have no hyphen, so none can collide with it.
 READING = f"{DICTIONARY}how-to-read/"
-KIND_TITLES = {
-    "village": N_("Village"),
-    "community": N_("Community"),
-    "township": N_("Township"),
-    "county": N_("County"),
-}
 CADENCE_TITLES = dict(
     zip(
         CADENCES,

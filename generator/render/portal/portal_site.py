@@ -37,12 +37,11 @@ from generator.render.localised_sites import (
 )
 from generator.render.parts.page_language import is_english_only, is_english_throughout
 from generator.render.parts.pagination import VILLAGE_KINDS, is_paged, villages_of
-from generator.render.parts.place_names import county_title, place_name
+from generator.render.parts.place_names import KIND_TITLES, county_title, place_name
 from generator.render.portal.county_site_changes import county_site_changes
 from generator.render.portal.desk_tutorial_page import how_page, site_pictures
 from generator.render.portal.dictionary_pages import (
     DICTIONARY,
-    KIND_TITLES,
     dictionary_files,
     dictionary_pages,
 )

@@ -7,7 +7,7 @@ import pytest
 from generator.core.config.translations import load_languages
 from generator.core.language import use_language
 from generator.core.values.english_examples import english_examples
-from generator.render.portal.dictionary_pages import KIND_TITLES
+from generator.render.parts.place_names import KIND_TITLES
 from generator.render.portal.guide_page import guide_page
 from generator.render.renderer import Renderer
 from tests.support.cli import chinese_in

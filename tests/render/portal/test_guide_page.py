@@ -6,7 +6,7 @@ import pytest
 
 from generator.check.registry import CHECKS
 from generator.core.config.county_config import CountyConfig
-from generator.render.portal.dictionary_pages import KIND_TITLES
+from generator.render.parts.place_names import KIND_TITLES
 from generator.render.portal.example_rows import example_rows
 from generator.render.portal.guide_page import guide_page, mistake_lines
 from generator.render.renderer import Renderer

@@ -11,7 +11,6 @@ from datetime import date
 from decimal import Decimal
 from functools import cached_property
 
-from generator.check.derived_cells import complete_as_shown
 from generator.compare.changes.ledgers.book_rows import (
     BookName,
     BookRow,
@@ -114,6 +113,9 @@ class BroughtForward:
         balance = self.into_period(period, name)
         if not balance:
             return balance is not None
+        # The checks are slow to import, and most comparisons meet no idle book.
+        from generator.check.derived_cells import complete_as_shown
+
         periods = [*reversed(self.periods_before(period)), period]
         resources = [file for idle_period in periods for file in (self._files_of(idle_period) or {}).values()]
         resources.sort(key=lambda resource: (resource.period, resource.slug))
