@@ -14,11 +14,10 @@ from pathlib import Path
 from typing import Any
 
 import jinja2
-from jinja2.nodes import EvalContext
 from markupsafe import Markup
 
 from generator.core.language import translate_counted, translate_message, translate_term
-from generator.core.language.translate import current_language, in_current_language
+from generator.core.language.translate import cached_per_language, current_language, in_current_language
 from generator.core.system.template_messages import EnglishMessages
 from generator.core.values.item import DisclosureItem
 from generator.core.values.spoken_references import spoken_row
@@ -43,6 +42,7 @@ from generator.render.parts.number_text import (
 )
 from generator.render.templating.built_in_templates import FOLDERS
 from generator.render.templating.county_theme import CountyTheme
+from generator.render.templating.direct_calls import DirectCalls
 from generator.render.templating.escaping import escape_html, figure_rows, no_break, small_suffix, small_unit
 from generator.render.templating.page_styles import page_style
 from generator.render.templating.template_cache import TemplateCache
@@ -97,7 +97,7 @@ class Renderer:
     def __init__(self, theme: Path | CountyTheme) -> None:
         self._theme = theme if isinstance(theme, CountyTheme) else CountyTheme(theme)
         # The package's templates need no sandbox, which costs time on every page.
-        kind = SandboxedTemplates if self._theme.used else jinja2.Environment
+        kind: type[jinja2.Environment] = SandboxedTemplates if self._theme.used else DirectCalls
         loader = jinja2.ChoiceLoader([self._theme.loader(), _PackageLoader(FOLDERS)])
         self._environment: jinja2.Environment = kind(
             loader=loader,
@@ -216,13 +216,15 @@ class Renderer:
         return name if name in self._theme.used else f"layouts/{item.layout}.html.j2"
 
 
-@jinja2.pass_eval_context
-def _message(context: EvalContext, message: str, /, **values: object) -> str:
-    """Return what Jinja's ``_`` returns. That takes three slow calls, and a village has 25,000 messages."""
-    text = translate_message(message)
-    if context.autoescape:
-        text = Markup(text)  # noqa: S704 (messages are part of the template)
-    return text % values if "%" in text else text
+def _message(message: str, /, **values: object) -> Markup:
+    """Return what Jinja's ``_`` returns. That takes three slow calls, and a village has 5,000 messages."""
+    html = _message_html(message)
+    return html % values if "%" in html else html
+
+
+@cached_per_language(4_096)
+def _message_html(message: str) -> Markup:
+    return Markup(translate_message(message))  # noqa: S704 (messages are part of the template)
 
 
 def _macros(environment: jinja2.Environment, template: str) -> jinja2.environment.TemplateModule:
