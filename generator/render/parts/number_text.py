@@ -153,17 +153,17 @@ def ledger_figure(value: Decimal, unit: str = YUAN) -> str:
 
 
 def money_column(values: Sequence[Decimal | None], unit: str) -> list[str]:
-    """Return ``money_text`` for each value, or "" for None. The unit is translated only once."""
+    """Return ``money_text`` for each value, or "" for None. Each distinct amount is formatted once."""
     form = in_unit("#", unit)
-    cells = []
-    for value in values:
+    cells: dict[Decimal | None, str] = {}
+    for value in set(values):
         if value is None:
-            cells.append("")
+            cells[value] = ""
         elif unit == YUAN and value >= 0:
-            cells.append(form.replace("#", unrounded(value)))
+            cells[value] = form.replace("#", unrounded(value))
         else:
-            cells.append(money_text(value, unit).strip())
-    return cells
+            cells[value] = money_text(value, unit).strip()
+    return [cells[value] for value in values]
 
 
 def aligned_money(value: Decimal) -> str:

@@ -21,11 +21,11 @@ class ElectionPart:
     rounds: tuple[ElectionRound, ...] = ()
 
 
-def election_part(village_data: VillageData, resource: Resource, *, is_public: bool) -> ElectionPart:
+def election_part(village_data: VillageData, resource: Resource, *, has_rounds: bool) -> ElectionPart:
     """Return a record's votes; the part is empty for other records."""
     return ElectionPart(
         result=election_view(village_data, resource),
-        rounds=rounds_of(resource, village_data.config.law) if is_public else (),
+        rounds=rounds_of(resource, village_data.config.law) if has_rounds else (),
     )
 
 

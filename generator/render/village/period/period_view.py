@@ -281,7 +281,7 @@ def period_view(
 ) -> PeriodView:
     """Return the view of one resource, of which the files ``published`` are offered.
 
-    With ``is_stock``, the view leaves out the equations and charts that the stock templates do not draw.
+    With ``is_stock``, the view leaves out the equations, charts and rounds that no stock template draws.
     """
     obligation = village_data.obligations.get(resource.path)
     is_public = village_data.page_table(resource) is not None
@@ -317,7 +317,7 @@ def period_view(
         home_url=village_data.url,
         ledger=ledger,
         subsidy=subsidy,
-        votes=election_part(village_data, resource, is_public=is_public),
+        votes=election_part(village_data, resource, has_rounds=is_public and not is_stock),
         document=document_part(village_data, resource, is_public=is_public),
         rows=rows,
         history=history_part(village_data, resource),

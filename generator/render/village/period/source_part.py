@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from pathlib import PurePosixPath
+from posixpath import basename
 
 from generator.check.calendar.obligations import legal_basis_of
 from generator.check.elections.elected_body import may_elect_other_body
 from generator.core.language import _
+from generator.core.values.per_village import per_village
 from generator.core.values.resource import Resource
 from generator.read.folders.stored_files import canonical_path
 from generator.render.data.village_data import VillageData
@@ -74,15 +75,14 @@ def _source_reference(village_data: VillageData, resource: Resource, digest: str
         return SourceReference(path=path, commit=_("not public"), day="", sha256=digest)
     version = village_data.versions.of(resource.path)
     return SourceReference(
-        path=_source_name(resource),
+        path=resource.path if _has_plain_name(resource) else resource.title,
         commit=version.commit if version else _("not yet in the repository"),
         day=day(version.day) if version else "",
         sha256=digest,
     )
 
 
-def _source_name(resource: Resource) -> str:
-    """Return a file's path, or the record's title if the file's name has words that may be private."""
-    name = PurePosixPath(resource.path).name
-    is_plain = name == PurePosixPath(canonical_path(resource.unique_path)).name
-    return resource.path if is_plain else resource.title
+@per_village
+def _has_plain_name(resource: Resource) -> bool:
+    """Return whether a file has its canonical name. Any other words in a name may be private."""
+    return basename(resource.path) == basename(canonical_path(resource.unique_path))
