@@ -40,7 +40,8 @@ def lent_as_debt(resource: Resource) -> Iterator[Finding]:
     if resource.is_held_back or not lists_debts(table.schema):
         return
     kind_column = table.schema.name_of("category") or ""
-    wording = [table.texts[name] for name in (table.schema.name_of("lead"), REMARKS) if name in table.texts]
+    cause_column = table.schema.name_of("lead") or ""
+    wording = [table.texts[name] for name in (cause_column, REMARKS) if name in table.texts]
     for row, kind in enumerate(table.column(kind_column)):
         if IS_CLAIM.get(str(kind), True) or is_marked(table, row):
             continue
