@@ -92,8 +92,7 @@ def test_every_code_has_exactly_one_home():
     of_mistakes += ["transfer-half", "account-unknown"]
     of_mistakes += ["amount-direction", "notation-unconfirmed"]  # tests/importer/test_accepted_mappings.py
     of_mistakes += ["days-missing"]  # tests/importer/test_accepted_mappings.py
-    of_mistakes += ["not-household", "debt-side"]  # tests/importer/test_commit_and_import.py
-    of_mistakes += ["party-is-village"]
+    of_mistakes += ["debt-side", "party-is-village"]  # tests/importer/test_commit_and_import.py
     of_mistakes += ["closing-includes"]  # tests/check/test_consolidated_balance.py
 
     assert sorted([*folders, *MAKERS, *on_request, *of_links, *of_shown, *of_mistakes]) == sorted(others)

@@ -19,7 +19,6 @@ from generator.check import (
     amended_rules,
     debt_doubts,
     document_doubts,
-    household_doubts,
     list_checks,
     receipt_checks,
     remark_doubts,
@@ -137,7 +136,6 @@ TABLE_CHECKS: Checks[[Resource]] = (
     repeated_totals.repeated_totals,
     repeated_vouchers.repeated_vouchers,
     remark_doubts.remark_doubts,
-    household_doubts.household_doubts,
     debt_doubts.lent_as_debt,
     debt_doubts.village_as_party,
 )

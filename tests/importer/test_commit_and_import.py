@@ -128,7 +128,6 @@ TITLES = {
     DEBTS: "柳河村2026年第三季度债权债务明细表",
     CONTRACTS: "柳河村2026年承包合同台账",
 }
-PAID = "姓名,金额,备注\n田某甲,550,\n"
 OWED = "编号,主体,种类,对方,事由,期末余额,备注\nZ01,村集体,"
 LET = "合同号,主体,标的,承包方,年租金,备注\n2026-01,村集体,停车场,"
 
@@ -156,15 +155,9 @@ def error_codes(resource: Resource) -> list[str]:
 @pytest.mark.parametrize(
     ("path", "text", "expected"),
     [
-        (LIST, f"{PAID}柳河村股份经济合作社,8000,", ["not-household"]),
-        (LIST, f"{PAID}李某乙等3户,900,", ["not-household"]),
-        (LIST, f"{PAID}李某乙,900,两户合领", ["not-household"]),
-        (LIST, "序号,姓名,金额\n1,一组,900\n2,二组,700\n,合计,1600", ["not-household"]),
-        (LIST, f"{PAID}李某乙等3户,900,[单独一笔]", []),
-        (LIST, f"{PAID}李某乙,900,含代耕 0.80 亩", []),
         (DEBTS, f"{OWED}借款,某专业户,村里借给周转,5000,", ["debt-side"]),
         (DEBTS, f"{OWED}借款,农商行,借给村里修路,5000,", []),
-        (DEBTS, f"{OWED}应付款,某建筑队,欠村道工程款,5000,分两年付", []),
+        (DEBTS, f"{OWED}应付款,某建筑队,欠村道工程款,5000,", []),
         (DEBTS, f"{OWED}应付款,柳河村,工程款,5000,", ["party-is-village"]),
         (CONTRACTS, f"{LET}柳河村委会,3000,", ["party-is-village"]),
     ],
@@ -178,14 +171,14 @@ def test_both_workflows_doubt_the_same_rows(tmp_path: Path, path: str, text: str
 
 def test_an_answer_in_an_import_also_settles_the_stored_file(tmp_path: Path):
     county = SmallCounty(tmp_path)
-    answers = {("表.csv", "", "A4"): Role.ENTRY}
+    answers = {("表.csv", "", "A3"): Role.ENTRY}
 
-    report = import_of(county, LIST, f"{PAID}李某乙等3户,900,", rows=answers)
+    report = import_of(county, DEBTS, f"{OWED}借款,某专业户,村里借给周转,5000,", rows=answers)
     stored = report.placed[0].target.content.decode()
 
     assert errors(report) == []
     assert has_mark(stored)
-    assert error_codes(commit_of(county, LIST, stored.strip())) == []
+    assert error_codes(commit_of(county, DEBTS, stored.strip())) == []
 
 
 def test_a_published_table_stays_online_with_a_note_on_its_doubt(tmp_path: Path):

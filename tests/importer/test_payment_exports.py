@@ -127,7 +127,9 @@ def test_a_doubtful_batch_gets_one_error_and_changes_nothing(county: NewCounty, 
 
     output = take(county, sheet, *options, code=1)
 
-    assert [code for code in output if code != "sheet-heading-left"] == [finding]
+    assert [code for code in output if code not in ("sheet-remarks-unread", "sheet-heading-left")] == [
+        finding
+    ]
     assert totals(county) == {"2026Q3--elderly": 150}
 
 

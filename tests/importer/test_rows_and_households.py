@@ -22,7 +22,7 @@ def test_a_row_that_is_not_one_household_stops_until_the_clerk_confirms_it():
     sheet = "姓名,组,与户主关系,金额;田某甲,一组,户主,420;李某乙,一组,配偶,400;田某丙,一组,子,300"
     file = ("表.xlsx", xlsx([[WELFARE], *rows_of(sheet)]))
 
-    assert stops(put(file)) == ["A4:not-household"]
+    assert stops(put(file)) == ["A4:sheet-not-household"]
     assert stops(put(file, rows={("表.xlsx", "Sheet1", "A4"): Role.ENTRY})) == []
 
 
@@ -36,7 +36,7 @@ def test_a_list_of_one_row_for_each_recipient_goes_in_unasked():
 def test_groups_in_the_column_of_names_are_asked_about_once():
     report = imported(LAND, "序号,姓名,面积,金额;1,一组,50,5500;2,二组,30,3300;,合计,80,8800")
 
-    assert stops(report) == ["B3:not-household"]
+    assert stops(report) == ["B3:sheet-not-household"]
 
 
 @pytest.mark.parametrize(("stated", "is_passed"), [(880, True), (990, False)])
@@ -79,7 +79,9 @@ def test_a_kind_of_debt_that_the_sheet_contradicts_is_asked_about():
     ],
 )
 def test_a_rent_that_may_be_a_rate_or_for_the_whole_term_is_asked_about(rest: str, is_asked: bool):
-    assert stops(imported(CONTRACTS, TERM + rest)) == ["F2:sheet-amount-meaning"] * is_asked
+    about_remark = [] if is_asked or rest.endswith(",") else ["G3:sheet-remarks-unread"]
+
+    assert stops(imported(CONTRACTS, TERM + rest)) == ["F2:sheet-amount-meaning"] * is_asked + about_remark
 
 
 def test_an_english_heading_keeps_its_unit_when_the_clerk_maps_it():

@@ -84,4 +84,4 @@ def test_land_that_is_not_let_is_not_called_idle():
 def test_a_row_that_counts_several_households_is_asked_about():
     rows = ("序号|组别|户主|户数|金额", "1|一组|张大山|20|10000", "2|二组|李桂花|1|500")
 
-    assert lines(sheet("石桥村2023年第三季度耕地地力保护补贴发放表", *rows), "not-household") == [3]
+    assert lines(sheet("石桥村2023年第三季度耕地地力保护补贴发放表", *rows), "sheet-not-household") == [3]

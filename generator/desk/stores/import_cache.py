@@ -62,6 +62,7 @@ _ROW_QUESTIONS = (
     "sheet-state",
     "row-unpaid",
     "sheet-below-note",
+    "sheet-not-household",
     "sheet-recovery-unclear",
     "sheet-month-differs",
     "sheet-note-meaning",

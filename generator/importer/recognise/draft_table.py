@@ -50,6 +50,7 @@ from generator.importer.recognise.layouts.subtotal_names import name_rows_by_tot
 from generator.importer.recognise.meanings.debt_sides import settle_debt_sides
 from generator.importer.recognise.meanings.household_rows import ask_about_households
 from generator.importer.recognise.meanings.payment_states import ask_about_recoveries
+from generator.importer.recognise.meanings.remark_meanings import note_unread_remarks
 from generator.importer.recognise.parsed_table import (
     NoDraftError,
     ParsedTable,
@@ -97,6 +98,7 @@ RECORD_STEPS = (
     settle_groups,
     ask_about_households,
     ask_about_recoveries,
+    note_unread_remarks,
     settle_debt_sides,
     note_cut_sub_accounts,
 )
@@ -202,7 +204,8 @@ def draft_table(
     table_rows.findings += _ask_about_signs(reading, context, result.drafts if closings else None)
     opening = table_rows.opening
     period = (time.period or first_period(reading.records, item)) if village is not None else None
-    earlier = context.earlier(village, item, period) if village is not None and period else ()
+    if village is not None and period:
+        reading.earlier = context.earlier(village, item, period)
     sources = _category_sources(reading, village, period, context)
     defaults = context.usual(village, item.name)
     names_books = village is None or context.names_books(village, item)
@@ -210,7 +213,7 @@ def draft_table(
         texts=nearby_texts,
         closings=closings,
         opening=opening,
-        earlier=earlier,
+        earlier=reading.earlier,
         sources=sources,
         usual=defaults,
         given=answers.confirmed.constants,

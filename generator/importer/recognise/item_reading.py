@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
@@ -13,10 +14,11 @@ from generator.read.grids.titles.scheme_labels import heads_schemes
 
 @dataclass(kw_only=True)
 class ItemReading(TableReading):
-    """The reading of a table of ``item``."""
+    """The reading of a table of ``item``; ``earlier`` are the item's rows on record."""
 
     item: DisclosureItem
     slug: str
+    earlier: Sequence[Mapping[str, str]] = ()
     batches: RowBatches | None = None
 
     @cached_property

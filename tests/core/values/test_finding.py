@@ -109,7 +109,7 @@ def test_an_unreadable_table_is_held_back_and_a_merely_odd_one_is_not():
         *("cell-characters-lost", "cell-damaged"),
         *("extra-unshown", "line-unread", "links-unread", "changed-record-missing"),
         *("link-unknown", "remark-differs", "value-varies", "votes-beyond-winners"),
-        *("not-household", "debt-side", "party-is-village"),
+        *("debt-side", "party-is-village"),
         *("file-unexpected", "list-missing", "register-stray", "seal-missing", "yaml-comment", "yaml-folded"),
         *("period-outside", "privacy-unused", "rule-unused", "category-unstated", "words-unread"),
         *("balance-gap", "numbering-unclear", "shown-withdrawn", "list-waiting", "outgoing-unnamed"),

@@ -35,5 +35,7 @@ def test_a_stated_closing_balance_needs_neither_a_question_nor_a_mark():
     assert marks(sheet(*REPEATED, f"|本月结余|{CLOSING}|")) == [False, False]
 
 
-def test_a_remark_that_contradicts_nothing_needs_neither_a_question_nor_a_mark():
-    assert marks(sheet(*HOUSEHOLDS)) == [False, False]
+def test_a_settled_remark_does_not_cover_a_later_one():
+    settled = (*HOUSEHOLDS[:2], "一组|田某甲|500|新增 [单独一笔]", *HOUSEHOLDS[3:])
+
+    assert errors(sheet(*settled)) == ["D4:sheet-remarks-unread"]

@@ -74,7 +74,7 @@ def test_a_remark_that_takes_a_household_off_the_title_s_welfare_is_asked_about(
 
 @pytest.mark.parametrize(
     ("row", "code"),
-    [("||机动|150", "sheet-row-doubt"), ("3|一组|王某顺（玉米）|150", "not-household")],
+    [("||机动|150", "sheet-row-doubt"), ("3|一组|王某顺（玉米）|150", "sheet-not-household")],
 )
 def test_a_row_that_is_no_further_household_is_asked_about_once(row: str, code: str):
     rows = ("序号|组|户主|金额", "1|一组|田大明|550", "2|一组|王长顺|660", row.replace("某", "长"))
@@ -93,7 +93,7 @@ def test_two_rows_of_one_household_s_number_are_asked_about():
         "3|H02|一组|王长顺|70",
     )
 
-    assert lines(sheet(LIST, *rows), "not-household") == [4]
+    assert lines(sheet(LIST, *rows), "sheet-not-household") == [4]
 
 
 def test_a_rate_that_is_stated_above_the_table_is_not_the_amount():

@@ -59,6 +59,19 @@ COLUMN_CONTENTS: dict[str, Wording] = {
         NOTICE,
         example="表.xlsx 第 4 行 | heading=发放状态 | state=发放失败",
     ),
+    "sheet-not-household": Wording(
+        N_("{doubt}; the site counts each row as one household, so the count would be wrong"),
+        N_(
+            "Use one row per household. Merge rows for the same household, adding up their amounts, and split rows that cover several households. Grants to organisations belong in a public table: enter them in the ledger, or ask the county to add an item for them. If each row really is one household, add --row {cell}=entry"
+        ),
+        at_desk=N_(
+            "Use one row per household, and upload the file again. Merge rows for the same household, adding up their amounts, and split rows that cover several households. If each row really is one household, mark this row as a record"
+        ),
+        in_sheet=N_(
+            "Use one row per household. Merge rows for the same household, and split rows that cover several households. If each row really is one household, say so when you submit the table"
+        ),
+        example="表.xlsx 第 4 行 | cell=Sheet1:C4 | doubt=这一行和第 3 行是同一个姓名",
+    ),
     "sheet-unpaid-row": Wording(
         N_(
             "This row was left out because its amount is 0, and the site counts every row as a household that was paid"

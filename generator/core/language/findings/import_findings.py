@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from generator.core.language.finding_kinds import AMOUNT_DOUBT, CONDUCT, NOTICE
+from generator.core.language.finding_kinds import AMOUNT_DOUBT, CONDUCT, NOTICE, ROW_DOUBT
 from generator.core.language.findings.column_findings import CELL_MEANINGS, COLUMN_CONTENTS, HEADINGS
 from generator.core.language.translate import N_, NN_, Wording
 
@@ -268,6 +268,16 @@ BOOKS: dict[str, Wording] = {
         ),
         NOTICE,
         example="表.xlsx Sheet1 D8",
+    ),
+    "sheet-remarks-unread": Wording(
+        N_(
+            "There is a remark in {count} of the rows (this is the first). Remarks are published as written and do not affect any figures"
+        ),
+        N_(
+            "If a remark says that its row no longer applies, is not the village's, is unpaid or has a different amount, correct the sheet"
+        ),
+        ROW_DOUBT,
+        example="表.xlsx Sheet1 F4 | count=2",
     ),
     "sheet-part-months": Wording(
         N_(

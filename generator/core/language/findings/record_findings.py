@@ -465,14 +465,6 @@ RECORDS: dict[str, Wording] = {
         AMOUNT_DOUBT,
         example="finance/2026-02.csv 第 4 行「备注」",
     ),
-    "not-household": Wording(
-        N_("{doubt}; the site counts each row as one household, so the count would be wrong"),
-        N_(
-            "Use one row per household. Merge rows for the same household, adding up their amounts, and split rows that cover several households. Grants to organisations belong in a public table, such as the ledger"
-        ),
-        TEXT_DOUBT,
-        example="subsidy/2026Q3--farmland.csv 第 4 行「户主」 | doubt=这一行写的是集体，不是农户",
-    ),
     "debt-side": Wording(
         N_("“{kind}” is published as {means}, but {source} says the opposite"),
         N_(

@@ -15,6 +15,7 @@ from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.batch_name import BatchKind
 from generator.importer.recognise.batch_words import RECOVERY, batch_words
 from generator.importer.recognise.item_reading import ItemReading
+from generator.read.formats.cells.amounts import is_nothing
 from generator.read.formats.cells.meanings.payment_marks import STATUSES
 from generator.read.formats.cells.quoting import quoted_heading, typed
 from generator.read.grids.cell_findings import CellFinding, answer_address
@@ -138,6 +139,11 @@ def _holds_states(draft: BlockDraft, label: HeadingLabel) -> bool:
     texts = draft.cells.texts(label).values()
     done_count = sum(len(text) > 1 and text != "正常" and DONE.fullmatch(text) is not None for text in texts)
     return label in draft.unplaced and 2 * done_count >= len(texts) > 0
+
+
+def is_done(text: str) -> bool:
+    """Return whether a remark only says that all is well: 已发放, 正常, 无."""
+    return is_nothing(text) or DONE.fullmatch(text) is not None
 
 
 def says_settled(draft: BlockDraft, label: HeadingLabel) -> bool:

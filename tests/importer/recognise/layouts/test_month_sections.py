@@ -75,7 +75,7 @@ def test_the_collective_in_a_list_of_households_is_asked_about():
     name = "石桥村股份经济合作社"
     report = sheet(LIST, "序号|组|户主|金额", "1|一组|田某明|550", "2|一组|王某顺|660", f"3|一组|{name}|8000")
 
-    assert lines(report, "not-household") == [5]
+    assert lines(report, "sheet-not-household") == [5]
 
 
 def test_a_row_of_no_money_is_no_household_and_is_reported():
