@@ -36,7 +36,7 @@ from generator.core.git.hooks.install_hooks import install_list_hooks, install_p
 from generator.core.git.init_repository import require_recent_git
 from generator.core.git.queries import stored_setting
 from generator.core.git.run_git import command, git_output
-from generator.core.language import N_, NP_, _
+from generator.core.language import N_, NP_, _, in_user_language
 from generator.core.system.server_user import find_user, give_folders, make_user, run_as
 from generator.core.values.finding import SetupError
 from generator.core.values.log_signatures import NAMESPACE
@@ -339,7 +339,8 @@ def site_config(target: Path, domain: str, listen: str, county: Path) -> str:
         languages=languages_below(config) if has_county else (),
         version=installed_version("nginx"),
     )
-    return _GENERATED_HEADER + nginx_config(options, is_whole=False)
+    with in_user_language():
+        return _GENERATED_HEADER + nginx_config(options, is_whole=False)
 
 
 def install_site(text: str, target: Path, *, has_systemd: bool) -> str:

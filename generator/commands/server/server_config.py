@@ -26,7 +26,7 @@ from generator.commands.server.desk_options import (
 )
 from generator.commands.terminal import warn
 from generator.core.config.county_config import load_config
-from generator.core.language import N_, _
+from generator.core.language import N_, _, in_user_language
 from generator.publish.serving_rules import languages_below, temporary_lists
 from generator.read.folders.find_files import walk_county
 
@@ -135,7 +135,9 @@ def server_config(
         version=version_in(server_version) or installed_version(server),
         desk=host,
     )
-    write_report(caddy_config(options) if server == "caddy" else nginx_config(options, not part), output)
+    with in_user_language():
+        text = caddy_config(options) if server == "caddy" else nginx_config(options, not part)
+    write_report(text, output)
     if audit is not None and certificate is None and server == "nginx":
         warn(
             _(

@@ -20,6 +20,7 @@ from generator.core.values.finding import SetupError
 from generator.core.values.village import Village
 from tests.support.browser.web_servers import free_port
 from tests.support.chinese_sample import chinese_sample
+from tests.support.cli import chinese_in, cunwu
 from tests.support.sample import copy_sample
 
 
@@ -31,6 +32,14 @@ def written(*arguments: str | Path) -> tuple[int, str]:
     command = ["server-config", *arguments, *([] if "--root" in arguments else ["--root", chinese_sample()])]
     done = CliRunner().invoke(verbs, [str(argument) for argument in command])
     return done.exit_code, str(done.exception) if isinstance(done.exception, SetupError) else done.output
+
+
+@pytest.mark.parametrize("server", ["nginx", "caddy"])
+def test_a_configuration_has_its_comments_in_the_user_s_language(server: str):
+    done = cunwu("server-config", server, "--root", chinese_sample(), "--lang", "en")
+
+    assert "Written by cunwu server-config" in done.stdout
+    assert chinese_in(done.stdout) == []
 
 
 def test_a_code_leads_to_the_village_that_bears_it_or_once_bore_it():
