@@ -36,7 +36,9 @@ def written(*arguments: str | Path) -> tuple[int, str]:
 
 @pytest.mark.parametrize("server", ["nginx", "caddy"])
 def test_a_configuration_has_its_comments_in_the_user_s_language(server: str):
-    done = cunwu("server-config", server, "--root", chinese_sample(), "--lang", "en")
+    done = cunwu(
+        "server-config", server, "--server-version", "2.6", "--root", chinese_sample(), "--lang", "en"
+    )
 
     assert "Written by cunwu server-config" in done.stdout
     assert chinese_in(done.stdout) == []
