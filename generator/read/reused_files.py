@@ -16,7 +16,6 @@ from generator.core.values.finding import Finding, Place, Severity
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
-from generator.read.documents.document_yaml import fields_of, rows_of
 from generator.read.folders.published_content import published_file
 from generator.read.folders.shown_files import ShownFiles
 from generator.read.folders.source_file import SourceFile
@@ -108,5 +107,8 @@ def _is_other_document(item: DisclosureItem, before: bytes, after: bytes, name: 
 
 
 def _rows(item: DisclosureItem, content: bytes, name: str) -> set[frozenset[tuple[str, str]]]:
+    # The readers of elections and rules are slow to import, and a corrected ledger does not need them.
+    from generator.read.documents.document_yaml import fields_of, rows_of
+
     fields = fields_of(item, content, name)
     return {frozenset(row.items()) for part in item.parts for row in rows_of(fields, part)}

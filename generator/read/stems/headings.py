@@ -9,7 +9,6 @@ from typing import NamedTuple
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period
 from generator.core.values.table import Table
-from generator.read.documents.document_yaml import fields_of
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.cells.name_dates import period_in_name
 from generator.read.tables.csv_file import read_csv
@@ -31,6 +30,9 @@ def heading_of(item: DisclosureItem, content: bytes, name: str) -> StatedHeading
     if not item.is_document:
         period = _ledger_period(item, content, name)
         return StatedHeading("", period.start, period) if period else StatedHeading()
+    # The readers of elections and rules are slow to import, and a ledger does not need them.
+    from generator.read.documents.document_yaml import fields_of
+
     fields = fields_of(item, content, name)
     title = fields.get(item.schema.name_of("lead") or "", "")
     day = fields.get(item.schema.name_of("date") or "", "")
