@@ -15,6 +15,7 @@ theme:
     - navigation.sections
     - navigation.tabs
 plugins:
+  - meta # applies the search boost in a folder's .meta.yml to its pages
   - search:
       lang: en
 markdown_extensions:

@@ -1,0 +1,2 @@
+# Pages for maintainers rank below the guides.
+search: {boost: 0.3}
