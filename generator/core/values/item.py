@@ -176,6 +176,9 @@ class RowRules(NamedTuple):
     # The labels of the total rows that are records, and whether any row may add up or break down others.
     kept_totals: tuple[str, ...] = ()
     has_sums: bool = False
+    # The column of those labels, and the columns that distinguish the groups with a total row each.
+    total_column: str = ""
+    total_groups: tuple[str, ...] = ()
     period_kind: str | None = None
     # Of a ledger: each word that suggests a category, with its side.
     keywords: tuple[tuple[str, str], ...] = ()

@@ -90,10 +90,10 @@ class _EnglishNames(Names):
         self._fields = {field.name: field for field in schema.fields} if schema else {}
         self._notes = schema.name_of("text") if schema and not schema.is_rule_book else None
         self._choices: dict[str, Mapping[str, str]] = {}
-        if schema and schema.rows.statement:
-            # The reader labels a statement's totals itself.
+        if schema and (column := schema.rows.total_column):
+            # The reader labels the total rows itself.
             labels = {word: offered_choice(word) for word in schema.rows.kept_totals}
-            self._choices[schema.name_of("lead") or ""] = labels
+            self._choices[column] = {**self._choices_of(column), **labels}
 
     def column(self, name: str) -> str:
         return self._columns.get(name) or english_name(name)

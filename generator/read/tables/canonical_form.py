@@ -14,6 +14,7 @@ from itertools import compress, islice, pairwise
 
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.conflict_markers import marker_line
+from generator.core.values.english_names import choice_in_english
 from generator.core.values.entry_mark import REMARKS
 from generator.core.values.finding import Finding
 from generator.core.values.item import Field, TableSchema
@@ -31,6 +32,7 @@ from generator.read.tables.table_reader import TableReader
 _SPACES = "\t\u3000\xa0"
 _SPACE_AT_END = lazy_regex(r' (?:[,"\r\n]|$|(?<=[,"\n] ))')
 _TOTAL = lazy_regex(r"计(?<=[合小总共累月页 ]计)|[月日]结,")
+_CELL_EDGE = lazy_regex(r'[,"\r\n]+')
 _LEDGER_ROLES = ("income", "expense", "category")
 _DATE_FOR_PERIOD = lazy_regex(r"[/年]|[A-Z][a-z]{2}-")
 # Matches free text, except text that a spreadsheet has turned into a date, such as 2026/3/1 or Mar-26.
@@ -191,6 +193,9 @@ def _has_spaces_or_totals(text: str, schema: TableSchema) -> bool:
     if any(space in text for space in _SPACES):
         return True
     if " " in text and _SPACE_AT_END.search(text):
+        return True
+    totals = schema.rows.kept_totals
+    if totals and any(choice_in_english(cell, totals) for cell in set(_CELL_EDGE.split(text))):
         return True
     may_have_total = not schema.rows.has_totals and ("计" in text or "结," in text)
     return may_have_total and _TOTAL.search(text, text.find("\n")) is not None

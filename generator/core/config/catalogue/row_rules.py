@@ -45,6 +45,8 @@ def with_row_rules(item: DisclosureItem) -> DisclosureItem:
         accounts=accounts,
         openings=tuple(openings),
         kept_totals=tuple(_words(checks, "total", "total")),
+        total_column=next(_words(checks, "total", "label"), ""),
+        total_groups=tuple(_words(checks, "total", "by")),
         has_sums=not checks.keys().isdisjoint(("total", "of_which", "period_balance")),
         period_kind=item.period_kind,
         statement=_statement(item),

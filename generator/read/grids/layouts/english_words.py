@@ -6,11 +6,12 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from generator.core.values.english_names import choice_in_english, english_name
-from generator.core.values.item import Field, TableSchema
+from generator.core.values.item import RowRules
 from generator.read.formats.cells.grid import Cell, Grid, text_cell
 from generator.read.formats.cells.header_names import Vocabulary
 from generator.read.formats.cells.normalise_label import folded, listed_word
 from generator.read.grids.heading.split_tables import SheetTable
+from generator.read.grids.row_data.row_records import Record
 from generator.read.grids.table_reading import TableReading
 
 
@@ -35,8 +36,8 @@ def chinese_heading(heading: str, vocabulary: Vocabulary) -> str:
 
 
 def chinese_labels(grid: Grid, table: SheetTable, vocabulary: Vocabulary) -> dict[tuple[int, int], Cell]:
-    """Return the Chinese translation of each cell that is in the glossary, by row and column."""
-    if not vocabulary.schema.glossary:
+    """Return the Chinese translation of each cell that is a known label, by row and column."""
+    if not vocabulary.schema.glossary and not vocabulary.schema.rows.kept_totals:
         return {}
     rows = (*table.title_rows, *table.rows)
     texts = {cell.text for row in rows for cell in grid.rows[row]}
@@ -53,26 +54,37 @@ def _chinese_label(text: str, vocabulary: Vocabulary) -> str:
     word = vocabulary.glossary.label(text)
     if word != text:
         return word
-    return choice_in_english(text, vocabulary.schema.rows.openings) or text
+    rules = vocabulary.schema.rows
+    return choice_in_english(text, (*rules.openings, *rules.kept_totals)) or text
 
 
 def restore_own_words(reading: TableReading, written: Grid, labels: Mapping[tuple[int, int], Cell]) -> None:
-    """Restore the original English text wherever a translated cell ended up as free text in a record."""
+    """Restore the original English text wherever a translated cell ended up as free text in a record.
+
+    A total row keeps the schema's label. If its group already has a row with that label, the English row is
+    an entry, because it may have been published as one.
+    """
     if not labels:
         return
+    rules = reading.schema.rows
     translated_rows = {row for row, _column in labels}
+    totalled_groups = {
+        _group_of(record, rules)
+        for record in reading.records
+        if record.row not in translated_rows and record.cells.get(rules.total_column) in rules.kept_totals
+    }
     for record in (record for record in reading.records if record.row in translated_rows):
         for column in reading.plan.blocks[record.block].columns:
             label = labels.get((record.row, column.index))
             field = column.field
             # The record still holds the translation, and that is not one of the field's standard values.
             if label and record.cells[field.name] == label.text not in field.constraints.get("enum", ()):
-                own_text = written.rows[record.row][column.index].text.strip()
-                record.cells[field.name] = _restored(own_text, label.text, field, reading.schema)
+                is_total = field.name == rules.total_column and label.text in rules.kept_totals
+                if not is_total or _group_of(record, rules) in totalled_groups:
+                    own_text = written.rows[record.row][column.index].text.strip()
+                    choice = "" if field.takes_any_word else listed_word(own_text, field)
+                    record.cells[field.name] = choice or own_text
 
 
-def _restored(own_text: str, translation: str, field: Field, schema: TableSchema) -> str:
-    """Return the writer's ``own_text``, unless it names a fixed choice or labels a statement's total."""
-    if schema.rows.statement and field.role == "lead" and translation in schema.rows.kept_totals:
-        return translation
-    return own_text if field.takes_any_word else listed_word(own_text, field) or own_text
+def _group_of(record: Record, rules: RowRules) -> tuple[str | None, ...]:
+    return tuple(map(record.cells.get, rules.total_groups))
