@@ -46,7 +46,9 @@ class SourceLines:
         """Return the lines to print below the findings of one file."""
         # If the file has an error, its warnings may be about the version that stays published.
         errors = [finding for finding in findings if finding.is_error]
-        places = [finding.place for finding in errors or findings if finding.place.line]
+        # The first row beyond the limit has no fault to show.
+        quotable = [finding for finding in errors or findings if finding.code != "rows-too-many"]
+        places = [finding.place for finding in quotable if finding.place.line]
         # Never quote a line that may have a person's name in a sub-account.
         named = {finding.place.line for finding in findings if finding.code == "sub-account-name"}
         places = [place for place in places if place.line not in named]

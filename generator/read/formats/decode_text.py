@@ -124,8 +124,13 @@ def _guess(content: bytes, encodings: tuple[str, ...]) -> tuple[Decoded, ...]:
 
 def filled_length(text: str, separator: str = "") -> int:
     """Return the length of a table's text without the empty rows at its end."""
-    # Stripping plain white space first is many times faster.
-    return len(text.rstrip().rstrip(_EMPTY_ROW + separator))
+    # Stripping copies a text, so strip one piece at a time.
+    for start in reversed(range(0, len(text), _LONG_TAIL)):
+        # Stripping plain white space first is many times faster.
+        piece = text[start : start + _LONG_TAIL].rstrip()
+        if filled := piece.rstrip(_EMPTY_ROW + separator):
+            return start + len(filled)
+    return 0
 
 
 def _without_long_tail(reading: Decoded) -> Decoded:

@@ -176,7 +176,7 @@ def may_be_yaml_table(text: str) -> bool:
         return False
     if _LIST_START.match(text):
         return True
-    return bool(_KEY_START.match(text) and _LATER_LIST.search(text))
+    return bool(":" in text and _KEY_START.match(text) and _LATER_LIST.search(text))
 
 
 # One file is converted for the privacy scan, for the reader and for its download.

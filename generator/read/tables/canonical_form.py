@@ -51,7 +51,7 @@ def plain_columns(text: str, reader: TableReader) -> dict[str, list[str]] | None
         if header != tuple(field.name for field in schema.columns_of(header)):
             return None
         reader.right_headers.add(header)
-    if marker_line(text) or _has_spaces_or_totals(text, schema) or (plain := _split_columns(text)) is None:
+    if (plain := _split_columns(text)) is None or marker_line(text) or _has_spaces_or_totals(text, schema):
         return None
     texts = dict(zip(*plain, strict=True))
     for field in schema.fields:
@@ -206,8 +206,10 @@ def _split_columns(text: str) -> tuple[list[str], list[list[str]]] | None:
 
     A simple table has no blank rows, fewer than ``ROW_LIMIT`` rows, and the same number of cells in each.
     """
+    if not 0 < text.count("\n") <= ROW_LIMIT:
+        return None
     text = text.replace("\r\n", "\n")
-    if "\r" in text or "\n" not in text:
+    if "\r" in text:
         return None
     if '"' in text:
         return _quoted_columns(text)

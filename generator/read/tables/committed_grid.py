@@ -25,6 +25,7 @@ from generator.read.grids.layouts.digit_columns import with_joined_digits
 
 _HEAD_CHARACTERS = 100_000
 _LONGEST_HEADING = 60
+_FILLED = re.compile(f'[^{SEPARATORS}"\r\n \u3000]')
 # Excel takes the separator from a first line such as "sep=;", and does not show that line.
 _SEPARATOR_LINE = re.compile(rf'(?i)\A"?sep=[{SEPARATORS}" ]*(?=[\r\n])')
 
@@ -59,7 +60,7 @@ def committed_tables(
     Raises TextProblem if the text is empty or has no recognisable header.
     """
     names = [field.name for field in vocabulary.schema.columns_of(())]
-    if not _SEPARATOR_LINE.sub("", text).strip(f'{SEPARATORS}"\r\n \u3000'):
+    if not _FILLED.search(_SEPARATOR_LINE.sub("", text)):
         raise TextProblem("file-empty", None, {})
     grid, matches = committed_grid(text, vocabulary.field_called, len(names), limits)
     if pages := account_headings(grid, vocabulary):

@@ -91,8 +91,10 @@ def _read_text(
 
 def _with_schema_heading(text: str, schema: TableSchema) -> str:
     """Return a stored list of recipients with the canonical header, which is faster to read; else ""."""
+    if schema.name_of("person") != HEAD:
+        return ""
     header, end, rows = text.partition("\n")
-    if NAME not in header or schema.name_of("person") != HEAD:
+    if NAME not in header:
         return ""
     headings = header.replace(NAME, HEAD).split(",")
     is_canonical = headings == [field.name for field in schema.columns_of(headings)]

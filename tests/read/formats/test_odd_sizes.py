@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import tracemalloc
 from pathlib import Path
 
 import pytest
@@ -13,8 +14,11 @@ from generator.read.formats.cells.grid import text_cell
 from generator.read.formats.cells.text_file import ROW_LIMIT, TextProblem, split_text
 from generator.read.formats.decode_text import decode_or_none
 from generator.read.formats.yaml_table import read_yaml_table
+from generator.read.tables.csv_file import read_csv
+from generator.read.tables.table_reader import TableReader
 from tests.support.importer.making import repacked, xlsx
 from tests.support.pages.drawing import SmallCounty, open_village
+from tests.support.readers.fields import field_of, schema_of
 
 TABLE = "date,description,income\n2026-10-01,Rent,5\n"
 LAST_ROW = "2026-10-02,Fees,6\n"
@@ -35,6 +39,24 @@ def test_a_row_after_many_empty_ones_is_refused_rather_than_dropped():
     with pytest.raises(TextProblem) as caught:
         split_text(text, ",", "", text_cell)
     assert caught.value.code == "rows-too-many"
+
+
+@pytest.mark.slow
+def test_a_table_is_not_copied_to_be_refused_for_its_length():
+    reader = TableReader(schema_of(field_of("date", {}, name="date"), field_of("string", {}, name="text")))
+    content = b"date,text\n" + b"\n" * 30_000_000 + b"2026-10-02,Fees\n"
+    # The first reading imports the full reader, whose memory must not count.
+    read_csv(b"text,date\n", "a.csv", reader)
+
+    tracemalloc.start()
+    try:
+        _table, findings = read_csv(content, "a.csv", reader)
+        _current, peak = tracemalloc.get_traced_memory()
+    finally:
+        tracemalloc.stop()
+
+    assert [finding.code for finding in findings] == ["rows-too-many"]
+    assert peak < 1.5 * len(content)
 
 
 def test_empty_rows_beyond_the_limit_are_dropped_whatever_their_separator():

@@ -32,7 +32,8 @@ _LOOK_ALIKES = ("，", "|", "；")
 _DOS_END = b"\x1a"
 _SAMPLE_LINES = 200
 _SAMPLE_CHARACTERS = 1_000_000
-_LINE = lazy_regex(r"[^\r\n]*+(?:\r\n?|\n)")
+_LINE_BREAK = lazy_regex(r"[\r\n]")
+_LINE = lazy_regex(r"[^\r\n]*+(?:\r\n?|\n|\Z)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,19 +86,20 @@ def _rows_of(text: str, separator: str, lines: Iterable[str] | None = None) -> R
 
 def _within_row_limit(text: str, separator: str) -> str:
     """Return the text of the first ``ROW_LIMIT`` rows; raises TextProblem if a later row is filled."""
-    if text.count("\n") + text.count("\r") < ROW_LIMIT:
+    # The text may have millions of lines, so only those up to the limit are counted and split off.
+    if not any(islice(_LINE_BREAK.finditer(text), ROW_LIMIT - 1, None)):
         return text
-    # The text may have millions of lines, so only those that are parsed are split off.
-    lines = map(re.Match.group, _LINE.finditer(text))
-    reader = _rows_of(text, separator, lines)
+    lines = _LINE.finditer(text)
+    reader = _rows_of(text, separator, map(re.Match.group, lines))
     try:
-        last_row = next(islice(reader, ROW_LIMIT - 1, None), None)
+        next(islice(reader, ROW_LIMIT - 1, None), None)
     except csv.Error:
         # The caller reports a syntax error when it reaches that row.
         return text
-    if last_row is None:
+    following = next(lines, None)
+    if following is None:
         return text
-    end = next(islice(_LINE.finditer(text), reader.line_num - 1, None)).end()
+    end = following.start()
     if filled_length(text, separator) > end:
         raise TextProblem("rows-too-many", ROW_LIMIT + 1, {"limit": ROW_LIMIT})
     return text[:end]
