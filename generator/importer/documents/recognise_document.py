@@ -37,6 +37,7 @@ from generator.importer.documents.fields.document_votes import take_seats, take_
 from generator.importer.documents.fields.list_tables import take_list_table
 from generator.importer.documents.reading.yaml_record import read_tally
 from generator.importer.documents.statements.read_statement import take_statement
+from generator.read.documents.document_keys import field_for
 from generator.read.documents.document_yaml import rows_of
 from generator.read.documents.prose.days import is_signers
 from generator.read.formats.cells.normalise_label import normalise_label
@@ -74,6 +75,8 @@ def recognise_document(
     """Return the fields of ``item`` that ``blocks`` state; what had to be inferred is among the notes."""
     if "csv" in item.accepts.other_formats and item.layout == "election":
         blocks = list(_with_whole_tables(blocks))
+    else:
+        blocks = _with_single_column(item, blocks)
     lines: list[Block] = []
     tables: dict[int, DocumentTable] = {}
     for block in blocks:
@@ -112,6 +115,15 @@ def recognise_document(
     if not errors and not has_rows and any(resembles_tally(item, table) for table in tables.values()):
         errors = [Finding.of("tally-layout", Place(""))]
     return RecognisedDocument(fields, source_lines, tuple(reading.notes), period, tuple(errors))
+
+
+def _with_single_column(item: DisclosureItem, blocks: Sequence[Block]) -> Sequence[Block]:
+    """Return lines that begin with the heading of the articles' text as a table; that is not a title."""
+    rows = tuple((block.text,) for block in blocks if isinstance(block, Paragraph))
+    if not rows or len(rows) < len(blocks):
+        return blocks
+    columns = (field_for(rows[0][0], part) for part in item.parts.values() if part.is_rule_book)
+    return [DocumentTable(rows)] if any(column and column.role == "text" for column in columns) else blocks
 
 
 def _with_whole_tables(blocks: Sequence[Block]) -> Iterator[Block]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from generator.importer.dispositions.source_lines import OPEN
+from generator.importer.documents.reading.text_source import read_source
 from generator.importer.documents.recognise_document import RecognisedDocument, recognise_document
 from generator.read.documents.document_yaml import rows_of
 from generator.read.formats.office.text_blocks import DocumentTable, Paragraph
@@ -17,6 +18,16 @@ def read(*rows: str, below: str = "") -> RecognisedDocument:
 
 def column(rules: RecognisedDocument, name: str) -> list[str]:
     return [row[name] for row in rows_of(rules.fields, "条款")]
+
+
+def test_the_heading_of_a_single_column_is_not_the_title():
+    item = sample_config().catalogue.versions["village_rules"][-1]
+
+    rules = recognise_document(item, read_source("2026.csv", b"text\nBe kind.\nBurn no straw.\n"))
+
+    assert column(rules, "内容") == ["Be kind.", "Burn no straw."]
+    assert rules.fields.get("名称") != "text"
+    assert not rules.notes
 
 
 def test_an_unknown_column_is_shown_below_each_article():
