@@ -605,7 +605,6 @@ BAD_COLUMNS = (
             ],
             merges=["H2:I2", *(f"{c}2:{c}3" for c in "ABCDEFGK")],
         ),
-        "2:mapping-proposed",
         "H3:sheet-heading-unknown",
         "I3:sheet-heading-unknown",
     ),

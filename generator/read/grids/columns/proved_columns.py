@@ -16,6 +16,7 @@ from generator.read.formats.cells.row_words import Role, proposed_role
 from generator.read.formats.money.currencies import split_at_currencies
 from generator.read.grids.columns.column_plan import BlockDraft
 from generator.read.grids.columns.extra_columns import is_about_persons, unmapped_findings
+from generator.read.grids.columns.heading_hints import OTHER_TIME
 from generator.read.grids.heading.header_rows import HeadingLabel
 
 _MONEY_ROLES = ("income", "expense", "balance")
@@ -95,6 +96,9 @@ def _opening_row(draft: BlockDraft, label: HeadingLabel) -> int | None:
 
 
 def _may_hold_yuan(draft: BlockDraft, label: HeadingLabel) -> bool:
+    # Another period's figures have running balances too. A published ledger keeps its reading.
+    if OTHER_TIME.search(label.text) and not draft.answers.is_published:
+        return False
     is_other = _OTHER_FIGURES.search(label.text) or any(split_at_currencies(label.written))
     return bool(draft.cells.figures(label)) and not is_other
 
