@@ -116,7 +116,8 @@ def a_huge_cell(root: Path) -> list[str]:
     changed(root, f"{VILLAGE}/finance/2026-01.csv", ("买办公用纸", "纸" * 5_001))
     changed(root, NOTICE, ("请提前备水", "水" * 5_001))
     return [
-        f"{LEDGER}:5:摘要:cell-too-long",
+        # A cell above the size limit is refused before the headings are read.
+        f"{LEDGER}:5::cell-too-long",
         f"{VILLAGE}/finance/2026-01.csv:5:摘要:cell-too-long",
         f"{NOTICE}:4:正文:cell-too-long",
     ]

@@ -125,7 +125,8 @@ def test_options_supply_what_the_sheet_lacks(root, tmp_path):
 
 def test_a_mapping_is_given_once(root, tmp_path):
     rows = [TITLE, ["进项" if name == "收入" else name for name in HEADING[:4] + HEADING[6:]]]
-    paid = [2, "2026.3.5", "记-001", "收租金", "村集体", "银行", "租赁收入", 1800, None, 13279.5, None]
+    # A balance in this row would prove the column, and no mapping would be needed.
+    paid = [2, "2026.3.5", "记-001", "收租金", "村集体", "银行", "租赁收入", 1800, None, None, None]
     rows += [[*row[:4], *row[6:]] for row in (ROWS[0], paid)]
     sheet = save(tmp_path / "账.xlsx", xlsx(rows))
     options = ("--map", "进项=收入", "--set", "主体=村集体", "--set", "账户=银行")
@@ -135,7 +136,7 @@ def test_a_mapping_is_given_once(root, tmp_path):
     again = cunwu("import", sheet, "--root", root)
 
     assert unsaid.returncode == 1
-    assert "「进项」是进账" in unsaid.stdout
+    assert "--map 进项=" in unsaid.stdout
     assert result.returncode == 0, result.stdout
     assert "没有变化" in again.stdout
 

@@ -102,4 +102,4 @@ def test_a_newer_rule_that_extends_earlier_ranges_covers_the_whole_sheet():
 
     grid = grid_with(extension + newer_rule(style(is_struck=True)))
 
-    assert grid.may_be_struck(40, 12)
+    assert grid.rows_in(grid.struck_by_rule, 12) == set(range(len(grid.rows)))
