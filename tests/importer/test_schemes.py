@@ -86,12 +86,12 @@ def test_a_stored_scheme_keeps_the_name_that_its_file_gave_it(county: NewCounty)
     assert [path.stem for path in lists(county)] == [f"2026Q2--{slug}", f"2026Q3--{slug}"]
 
 
-def test_the_summary_names_the_columns_that_were_guessed_or_left_out(county: NewCounty):
+def test_a_column_that_the_product_proves_is_read_and_one_that_is_left_out_is_named(county: NewCounty):
     table = "姓名,茶园面积,标准,金额,发放日期\n岩某温,2,300,600,2026-09-15\n"
 
     summary = display(county, table, "--slug", "tea")
 
-    assert "「茶园面积」读作「数量」" in summary
+    assert "岩某温,2,亩,300.00,600.00" in lists(county)[0].read_text("utf-8")
     assert "「发放日期」列" in summary
 
 
