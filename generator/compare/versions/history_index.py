@@ -87,11 +87,6 @@ class HistoryIndex:
         self._since, self._merged_by = self._main_line_days()
         self._last_assembled: tuple[frozenset[str], dict[str, Gathered]] = frozenset(), {}
 
-    @property
-    def head(self) -> str:
-        """Return the newest commit, "" where there is none."""
-        return self._commits[0].id if self._commits else ""
-
     def of(self, folder: str) -> Gathered:
         """Return two mappings by path for the files of ``folder``: the last commit, and all versions."""
         together = self._joined.get(folder, frozenset((folder,)))
