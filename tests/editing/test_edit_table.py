@@ -187,6 +187,15 @@ def test_the_count_and_the_totals_of_a_list_follow_its_households():
     assert edited(LIST, removing(1), "subsidy") == expected
 
 
+def test_a_correction_replaces_a_wrong_count_of_households():
+    file = "2026Q4--land.csv"
+    reader = reader_of("subsidy")
+    rows = read_rows(LIST.encode(), reader.schema, file)
+    version = NextVersion(rows.header, rows.by_column(), must_be_valid=True)
+
+    assert edited_table(LIST.replace("共3户", "共5户").encode(), version, file, reader).decode() == LIST
+
+
 def test_another_household_does_not_inherit_an_extra_cell():
     text = edited(LIST, setting(1, 户主="丁氏北岗", 数量="4", 金额="400.00"), "subsidy")
 

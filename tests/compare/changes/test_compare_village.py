@@ -8,12 +8,15 @@ import pytest
 
 from generator.compare.changes.amounts import changes_counts, has_uncounted_figures
 from generator.compare.changes.compare_village import VillageChanges, compare_village
+from generator.compare.changes.disclosure import for_public
 from generator.compare.changes.meanings import Meaning
 from generator.compare.changes.record_change import ChangeKind
+from generator.compare.changes.rows.redaction import WITHHELD
 from generator.compare.changes.snapshot_states import SnapshotStates
 from generator.compare.changes.snapshots import Snapshot
 from generator.compare.diff.meaning_phrases import meaning_lines
 from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.language import translate_message
 from generator.core.values.village import Village
 from tests.support.chinese_sample import chinese_sample
 
@@ -370,3 +373,57 @@ def test_an_entry_added_on_the_last_day_of_a_split_quarter_is_a_correction(confi
     )
 
     assert changes.amount == 930
+
+
+def test_a_public_report_does_not_name_an_account_by_a_withheld_text(config: CountyConfig):
+    [change] = compared(config, {MONTH: BOTH}, {MONTH: BOTH.replace("银行", "信用社")}).records
+
+    _rows, [renamed] = for_public(change.rows, change.meanings, {"银行"})
+
+    assert renamed.names == (translate_message(WITHHELD), "信用社")
+
+
+@pytest.mark.parametrize(
+    ("figures", "is_refiled"), [("12,3300", True), ("11,3300", False)], ids=["one edit", "two edits"]
+)
+def test_a_payment_with_another_period_and_total_is_the_same_if_only_one_cell_differs(
+    config: CountyConfig, figures: str, is_refiled: bool
+):
+    totals = "补贴项目,户数,金额\n高龄津贴,{}\n"
+    before = {"subsidy_totals/2026Q3.csv": totals.format("12,3600")}
+    after = {"subsidy_totals/2026Q2.csv": totals.format(figures)}
+
+    assert (ChangeKind.MOVED in kinds(compared(config, before, after))) is is_refiled
+
+
+@pytest.mark.parametrize("step", [1, -1], ids=["added", "removed"])
+def test_an_entry_and_its_own_row_in_the_statement_count_once(config: CountyConfig, step: int):
+    path = "finance_summary/2026-10.csv"
+    statement = "类别,项目,金额\n上期结余,上期结余,52000\n收入,鱼塘租金,8000\n支出,修水渠,3200\n"
+    without_gravel = {MONTH: BANK, path: statement + "本期结余,本期结余,56800\n"}
+    with_gravel = {
+        MONTH: BANK + "2026-10-22,碎石,,900,\n",
+        path: statement + "支出,碎石,900\n本期结余,本期结余,55900\n",
+    }
+
+    changes = compared(config, *(without_gravel, with_gravel)[::step])
+
+    assert {change.subject.name: change.amount for change in changes.records} == {
+        "finance": 900,
+        "finance_summary": 0,
+    }
+
+
+def test_a_row_that_moves_to_another_file_of_its_period_is_paired_with_its_former_self(config: CountyConfig):
+    head = "编号,受理日,渠道,类别,诉求,承办,限办日,结果\n"
+    lamp = "Q-2026-001,2026-10-01,来访,其他,路灯不亮,村委会,2026-10-09,办理中\n"
+    ditch = "Q-2026-002,2026-10-02,来访,其他,水沟堵塞,村委会,2026-10-10,办理中\n"
+    after = {"petitions/2026.csv": head + lamp, "petitions/2026--2.csv": head + ditch}
+
+    changes = compared(config, {"petitions/2026.csv": head + lamp + ditch}, after)
+
+    assert kinds(changes) == {ChangeKind.REARRANGED}
+    [table] = (table for change in changes.unmasked for table in change.kept_rows.tables)
+    [pair] = table.difference.changed
+    assert pair.before.cells == pair.after.cells
+    assert "水沟堵塞" in pair.after.cells

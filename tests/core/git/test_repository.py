@@ -8,7 +8,8 @@ from pathlib import Path
 import pytest
 
 from generator.core.git.commit_messages import list_notes, list_ref_commits
-from generator.core.git.repository import Blob, CommitAuthor, Repository
+from generator.core.git.locked_keys import VARIABLE, UnlockedKey
+from generator.core.git.repository import Blob, CommitAuthor, GitRefusedError, Repository
 from generator.core.values.finding import SetupError
 from tests.support.git.repositories import Repo
 
@@ -126,3 +127,12 @@ def test_a_branch_that_another_program_moves_packs_or_deletes_is_seen_at_once(tm
     assert seen() == ("refs/heads/other", first, second)
     repo.git("branch", "-D", "main")
     assert seen() == ("refs/heads/other", first, None)
+
+
+def test_a_damaged_key_refuses_the_commit_and_says_what_to_do(repository: Repository, tmp_path: Path):
+    path = tmp_path / "key"
+    path.write_bytes(b"not a key\n")
+    head = repository.tip("HEAD")
+
+    with pytest.raises(GitRefusedError, match="重新登记"):
+        repository.commit(head, {}, "x", MAKER, parents=(head,), key=UnlockedKey(path, {VARIABLE: "口令"}))

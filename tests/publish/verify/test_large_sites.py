@@ -58,6 +58,17 @@ def test_a_line_that_is_read_in_pieces_says_what_the_whole_does(folder: str):
     )
 
 
+def test_the_items_of_a_table_that_is_read_in_pieces_are_those_that_were_written():
+    written = first_line(6, 3)
+    line = written.line()
+
+    entry = read_long_line(line, 0, len(line), 200)
+
+    assert entry is not None
+    assert list(entry.changes.items()) == list(written.changes.items())
+    assert list(entry.shown.items()) == list(written.shown.items())
+
+
 def test_a_damaged_line_gets_the_same_verdict_in_pieces_as_whole():
     line, draw = first_line(5, 3).line(), random.Random(1)
     items = line.split(b",")

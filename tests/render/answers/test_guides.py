@@ -9,6 +9,7 @@ import pytest
 from generator.core.values.finding import SetupError
 from generator.render.answers.village_answers import village_answers
 from generator.render.data.lookups.guides_in_force import next_change_of_guides
+from generator.render.guides.whom_to_ask import reply_note
 from tests.support.pages.drawing import SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
 
@@ -43,6 +44,18 @@ def test_a_county_s_own_rule_is_named(county: SmallCounty):
 
     assert "7 日内应有答复（云溪县问询办法）" in text
     assert "要留姓名（云溪县问询办法）" in text
+
+
+def test_a_deadline_in_working_days_is_stated_in_working_days(county: SmallCounty):
+    path = county.root / "schemas/law/CQ13.yaml"
+    text = path.read_text("utf-8").replace("most_days", "most_workdays")
+    path.unlink()
+    path.write_text(text, "utf-8")
+
+    note = reply_note(county.book())
+
+    assert note.due == "提出异议后，3 个工作日内应有答复（《重庆市实施办法》第三十一条）。"
+    assert note.brief == "提出异议后，3 个工作日内应有答复。"
 
 
 def test_a_county_cannot_promise_days_without_naming_its_rule(county: SmallCounty):

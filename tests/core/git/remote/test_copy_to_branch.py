@@ -154,3 +154,13 @@ def test_the_records_are_never_written_over(repo: Repo, site: Path, branch: str)
 def test_a_far_side_that_is_not_there_is_one_message(repo: Repo, site: Path):
     with pytest.raises(SetupError, match="连不上远端"):
         copy_to_branch(repo.root, site, partial(files_below, site), "pages", "nowhere", "x", forgets=False)
+
+
+@pytest.mark.usefixtures("far")
+def test_a_remote_that_never_answers_is_given_up(repo: Repo, site: Path, monkeypatch: pytest.MonkeyPatch):
+    monkeypatch.setattr("generator.core.git.remote.copy_to_branch._PROBE_SECONDS", 0.2)
+    # The remote waits for git to speak first, and git waits for the remote.
+    repo.git("config", "remote.origin.uploadpack", "read -r line #")
+
+    with pytest.raises(SetupError, match=r"0\.2 秒"):
+        copy_to_branch(repo.root, site, partial(files_below, site), "pages", "origin", "x", forgets=False)
