@@ -134,3 +134,14 @@ def test_a_file_name_that_is_no_utf8_can_still_be_printed(tmp_path: Path):
     assert [line.encode("utf-8") for line in lines] == [
         f"{VILLAGE}/finance/2026-03\ufffd.csv:::period-unknown".encode()
     ]
+
+
+def test_of_two_unpublished_statements_in_different_folders_the_csv_file_is_read(tmp_path: Path):
+    among_ledgers = f"{VILLAGE}/finance/2025Q4.yaml"
+    rows = "- {行次: 1, 主体: 村集体, 类别: 收入, 项目: 利息, 金额: 12.50}\n"
+    root = written(county_at(tmp_path), among_ledgers, rows)
+
+    verdict = verdict_on(root)
+
+    assert verdict.lines == [f"{among_ledgers}:::period-duplicate"]
+    assert verdict.held_back == []

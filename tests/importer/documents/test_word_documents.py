@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator.importer.documents.fields.document_account import update_dispositions
-from generator.importer.documents.identify_document import identify_document, is_document_text
+from generator.importer.documents.identify_document import identify_document, is_document_text, title_texts
 from generator.importer.documents.reading.text_source import read_source
 from generator.read.documents.document_yaml import rows_of
 from tests.support.importer.word_documents import SIGNED, body, index, open_texts, read
@@ -199,3 +199,14 @@ def test_amended_rules_do_not_keep_the_dates_of_their_first_edition():
     fields = read("village_rules", "村规民约", *lines).fields
 
     assert (fields["通过日期"], fields.get("施行日期")) == ("2026-06-08", None)
+
+
+def test_the_village_and_the_date_are_looked_for_at_both_ends_of_a_text():
+    steps = [f"第{number}天清理水渠。" for number in range(1, 21)]
+    blocks = read_source("a.docx", word_file("清渠通知", *steps, *SIGNED))
+
+    texts = title_texts(blocks)
+
+    assert texts[0] == "清渠通知"
+    assert texts[-2:] == SIGNED
+    assert steps[10] not in texts

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
@@ -13,6 +14,8 @@ from generator.core.values.column_mapping import ColumnMapping
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_results import ImportedTable
 from generator.importer.import_tables import import_tables
+from generator.importer.links.link_entries import LinkOffer
+from generator.read.grids.row_data.row_records import Record
 from tests.support.cli import cunwu
 from tests.support.new_counties import init_county
 
@@ -173,3 +176,14 @@ def add_road_and_lease(root: Path) -> None:
     (village / "contracts/2026.csv").write_text(
         "合同号,主体,标的,承包方,年租金,合同类型\n2026-01,村集体,后山茶园,茶厂,9000.00,租赁\n", "utf-8"
     )
+
+
+def test_an_offer_recognises_its_entry_by_its_place_and_not_by_its_cells():
+    entry = Record({"摘要": "收租金"}, row=3, block=0, file="账.xlsx", sheet="七月")
+    offer = LinkOffer(entry, choices=())
+
+    assert offer.is_of(replace(entry, cells={"摘要": "收租金（合同 2026-01）"}))
+    assert not offer.is_of(replace(entry, row=4))
+    assert not offer.is_of(replace(entry, block=1))
+    assert not offer.is_of(replace(entry, sheet="八月"))
+    assert not offer.is_of(replace(entry, file="现金.xlsx"))

@@ -112,3 +112,31 @@ def test_a_committed_trial_balance_gets_one_error(folder: str):
     record = committed(TITLE + HEADER + BANK, f"content/dong/xi/{folder}/2026-10.csv")
 
     assert errors_of(record) == [(2, "trial-balance-unused")]
+
+
+def warning_codes(report: ImportReport) -> list[str]:
+    findings = (cell_finding.finding for _file, cell_finding in report.all_findings())
+    return [finding.code for finding in findings if not finding.is_error]
+
+
+def test_idle_money_that_has_no_journal_is_only_a_warning():
+    journal = (
+        "石桥村村集体2026年10月银行存款日记账\n日期,摘要,收入,支出,结余\n2026-10-09,收承包费,600,,130996.47\n"
+    )
+
+    report = imported(HEADER + "102,银行存款,135396.47,,600,,135996.47,\n", journal)
+
+    assert errors(report) == []
+    assert "sheet-opening-differs" in warning_codes(report)
+
+
+def test_one_balance_is_not_divided_between_two_owners():
+    journal = (
+        "石桥村2026年10月收支明细\n日期,摘要,主体,账户,收入,支出\n"
+        "2026-10-09,收承包费,村委会,银行,400,\n2026-10-12,收租金,股份经济合作社,银行,200,\n"
+    )
+
+    report = imported(HEADER + BANK, journal)
+
+    assert "trial-balance-unused" in warning_codes(report)
+    assert stated_balances(report) == []

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from generator.importer.recognise.filling.category_words import recognise_category
 from generator.importer.recognise.filling.whole_words import whole_words
 from tests.support.counties import sample_config
 from tests.support.git.first_records import VILLAGE, NewCounty
@@ -61,3 +62,8 @@ def test_an_import_uses_the_built_in_words_and_the_county_s_words(tmp_path: Path
     stored = (county.root / VILLAGE / "finance/2026-08.csv").read_text("utf-8-sig")
     categories = [row["类别"] for row in csv.DictReader(stored.splitlines())]
     assert categories[1:] == ["利息", "经营收入", "", "维修养护", "公益事业", "办公费", ""]
+
+
+@pytest.mark.parametrize(("description", "category"), [("收 rent 8月", "租赁收入"), ("收 parent 捐款", "")])
+def test_an_english_keyword_in_a_chinese_description_must_be_a_whole_word(description: str, category: str):
+    assert recognise_category(description, {"租赁收入": ("rent",)}) == category

@@ -198,3 +198,15 @@ def test_one_of_two_lists_may_say_that_it_is_empty():
 
     assert findings == []
     assert values_of(table)["支出"] == [2800]
+
+
+INCOME = "日期,摘要,收入\n2026-10-08,收承包费,800\n"
+EXPENSES = "日期,摘要,支出\n2026-10-20,修水渠,320\n"
+
+
+def test_a_table_of_income_above_a_table_of_expenses_is_one_ledger():
+    table, findings = ledger(f"{INCOME}\n{EXPENSES}")
+
+    assert findings == []
+    assert list(table.amounts("收入")) == [800, 0]
+    assert list(table.amounts("支出")) == [0, 320]

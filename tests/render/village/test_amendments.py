@@ -149,3 +149,11 @@ def test_a_new_edition_names_an_amendment_in_prose_and_quotes_no_outdated_wordin
     assert "burn" not in page
     assert "2026年11月18日" in page
     assert "2026年11月18日" in answer.sentence.replace(" ", "")
+
+
+def test_running_text_beside_a_list_of_changes_is_shown_as_prose(county: SmallCounty):
+    village = amended(county, HEAD + f"replace: {{2: {NEW}}}\narticles: The village allows fires in winter.")
+
+    assert rules_findings(village) == []
+    assert page_articles(village) == [RUBBISH, NEW, DOGS, POULTRY]
+    assert "firesinwinter" in text_of(draw(village), "village_rules/2026-07-20/")
