@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
-from generator.commands.clerk.import_sources import files_in, unread_in
+import click
+import pytest
+
+from generator.commands.clerk.import_sources import _walk, files_in, unread_in
 
 
 def test_links_and_hidden_files_are_listed_with_their_reasons(tmp_path):
@@ -21,3 +24,9 @@ def test_links_and_hidden_files_are_listed_with_their_reasons(tmp_path):
         "圈（是指向文件夹的链接，要收请另外导入它）",
         "断.csv（是断了的链接，或不是普通的文件）",
     ]
+
+
+def test_a_folder_that_cannot_be_opened_stops_the_import(tmp_path):
+    # A folder that has vanished fails as an unreadable one does, and also for root.
+    with pytest.raises(click.UsageError, match=r"打不开文件夹 .*vanished"):
+        list(_walk(tmp_path / "vanished"))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import socket
 import subprocess
 import time
 from collections.abc import Iterator
@@ -10,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from generator.admin.backups.restic import Restic
+from generator.admin.backups.restic import Restic, _has_ended, _is_abandoned
 from tests.support.publish.restic_keys import cheapen_key
 
 pytestmark = pytest.mark.slow
@@ -47,3 +48,11 @@ def test_the_lock_of_a_killed_restic_that_nobody_has_waited_for_is_taken_away(ba
     backups.check(1, 1)
 
     assert len(backups.snapshots()) == 1
+
+
+def test_a_lock_is_abandoned_if_its_holder_on_this_machine_is_gone():
+    with subprocess.Popen(["sh", "-c", "read line"], stdin=subprocess.PIPE) as process:
+        assert not _has_ended(process.pid)
+
+    assert _is_abandoned({"hostname": socket.gethostname(), "pid": process.pid})
+    assert not _is_abandoned({"hostname": "another.invalid", "pid": process.pid})

@@ -13,7 +13,7 @@ from zipfile import ZipFile
 import pytest
 
 from generator.admin.county.create_repository import EngineVersion, engine_files, write_repository_files
-from generator.admin.county.engine_lock import FILE, is_pinned, lock_of, requirement_for
+from generator.admin.county.engine_lock import FILE, _digest_of, is_pinned, lock_of, requirement_for
 from generator.admin.county.template_files import HOSTS
 from generator.admin.migrations.upgrade_files import plan_upgrade
 from generator.core.values.finding import SetupError
@@ -140,3 +140,14 @@ def test_a_line_of_the_county_s_own_stays_as_it_is_written():
 
     assert requirement_for(line, "0.1.0") == line
     assert is_pinned(line)
+
+
+def test_a_wheel_on_disk_gives_its_hash_only_if_its_files_are_the_installed_ones(tmp_path: Path):
+    wheel = tmp_path / "cunwu-0.1.0-py3-none-any.whl"
+    record = "generator/cli.py,sha256=first,10\n"
+    with ZipFile(wheel, "w") as archive:
+        archive.writestr("cunwu-0.1.0.dist-info/RECORD", record + "cunwu-0.1.0.dist-info/RECORD,,\n")
+
+    assert _digest_of(wheel, record + "../../bin/cunwu,sha256=script,20\n") == digest_of(wheel)
+    assert _digest_of(wheel, record.replace("first", "second")) == ""
+    assert _digest_of(tmp_path / "deleted" / wheel.name, record) == ""

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import shutil
 from datetime import date
 from decimal import Decimal
 
 import pytest
 
 from generator.audit.bank.bank_change import join_lines, part_lines
+from generator.audit.bank.bank_files import read_bank_files
 from generator.audit.bank.reconcile import reconciliations
 from generator.audit.bank.sheets import sheets_of
 from generator.audit.flags.evidence.bank_statements import (
@@ -17,6 +19,8 @@ from generator.audit.flags.evidence.bank_statements import (
 )
 from generator.check.bank_marks.lines import BankError, Override
 from tests.support.bank import PERSON, export, export_rows
+from tests.support.cli import cunwu
+from tests.support.counties import county_at
 from tests.support.flags.bank_village import OPENING, Village
 from tests.support.flags.books import raised
 
@@ -227,3 +231,19 @@ def test_a_month_without_a_statement_is_named_and_nothing_is_claimed_of_it(tmp_p
 )
 def test_money_that_was_elsewhere_for_a_while_is_a_gap(tmp_path, rule, entries, moves):
     assert [note.gap.amount for note in rule().find(brought(tmp_path, entries, moves).books())] == [873]
+
+
+def test_the_command_stores_an_explanation_as_the_auditor_s(apart):
+    county_at(apart.root)
+    # The titles of these records name the example's village, and the ledger's village has another name.
+    for item in ("election", "village_rules"):
+        shutil.rmtree(apart.root / "content/dong/xi" / item)
+    reference = january(apart).unmatched[0].reference
+    place = ("--village", "xi", "--as-of", "2026-03-02")
+
+    done = cunwu("bank", "explain", reference, "已核对回单", *place, cwd=apart.root)
+
+    assert done.returncode == 0, done.stderr
+    (stored,) = read_bank_files(apart.books().package).explanations
+    assert stored.reference.startswith(reference)
+    assert (stored.text, stored.by, stored.day) == ("已核对回单", "审计人员", date(2026, 3, 2))

@@ -6,8 +6,8 @@ import random
 from dataclasses import replace
 from typing import Any
 
-from generator.check.reports.finding_json import finding_from_dict
-from generator.check.reports.finding_store import FindingStore
+from generator.check.reports.finding_json import finding_as_dict, finding_from_dict
+from generator.check.reports.finding_store import FindingDicts, FindingStore
 from generator.core.values.finding import Finding, Place
 
 
@@ -39,3 +39,15 @@ def test_findings_are_read_in_order_of_file_line_column_and_code_however_they_ca
     assert list(store) == sorted(findings, key=place)
     assert (len(store), store.errors) == (601, 1)
     assert [file for file, _own in store.by_file()] == sorted({finding.place.file for finding in findings})
+
+
+def test_a_store_and_its_dicts_contain_only_what_was_added():
+    added = finding(1, 1)
+    other = finding(1, 2)
+    store = FindingStore()
+    store.add([added])
+
+    assert added in store
+    assert other not in store
+    assert finding_as_dict(added) in FindingDicts(store)
+    assert finding_as_dict(other) not in FindingDicts(store)

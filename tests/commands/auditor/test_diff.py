@@ -298,3 +298,16 @@ def test_the_commit_of_the_log_points_to_the_last_change_of_records(records: Rec
     named = run(records, "HEAD~1", "HEAD").stdout.split()[-1]
 
     assert "支出 -10.00 元" in run(records, named).stdout
+
+
+def test_lists_are_compared_as_they_were_committed_by_two_dates(records: Records):
+    subsidies = "content_private/dong/xi/subsidy"
+    changed(records.root, f"{subsidies}/2025Q4--elderly.csv", ("2,月,50.00,100.00", "2,月,40.00,80.00"))
+    records.commit("2026-02-10")
+    changed(records.root, f"{subsidies}/2025Q4--elderly.csv", ("2,月,40.00,80.00", "2,月,30.00,60.00"))
+    records.commit("2026-03-05")
+
+    done = run(records, "2026-01-31", "2026-02-28", subsidies)
+
+    assert "100.00 → 80.00" in done.stdout
+    assert "60.00" not in done.stdout

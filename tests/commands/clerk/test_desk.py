@@ -48,3 +48,14 @@ def test_a_port_that_is_free_is_kept():
         port = probe.getsockname()[1]
 
     assert access_control.free_port(port, ["127.0.0.1"]) == port
+
+
+@pytest.mark.usefixtures("system_tools")
+@pytest.mark.parametrize(("setting", "folder"), [("", ".local/share/cunwu"), ("data", "data/cunwu")])
+def test_the_default_home_on_linux_is_in_the_user_s_data_folder(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, setting: str, folder: str
+):
+    monkeypatch.setenv("HOME", str(tmp_path))
+    monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / setting) if setting else "")
+
+    assert command._user_folder() == tmp_path / folder

@@ -10,6 +10,7 @@ from random import Random
 
 import pytest
 
+from generator.commands.server.install_server import _public_address
 from tests.support.cli import cunwu
 from tests.support.counties import changed, county_at, lean, written
 from tests.support.git.repositories import Repo, left_alone
@@ -142,3 +143,18 @@ def test_a_village_repository_that_is_no_bare_one_is_not_made_a_server(hub: Hub,
 
     assert done.returncode == 3
     assert "bare" in done.stderr
+
+
+@pytest.mark.parametrize(
+    ("listen", "address"),
+    [
+        ("", "http://county.test/"),
+        ("80", "http://county.test/"),
+        ("8080", "http://county.test:8080/"),
+        ("[::]:8080", "http://county.test:8080/"),
+        ("127.0.0.1:8080", "http://county.test/"),
+        ("[::1]:8080", "http://county.test/"),
+    ],
+)
+def test_the_public_address_names_only_a_port_that_readers_must_type(listen: str, address: str):
+    assert _public_address("county.test", listen) == address
