@@ -59,3 +59,12 @@ def test_the_default_home_on_linux_is_in_the_user_s_data_folder(
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path / setting) if setting else "")
 
     assert command._user_folder() == tmp_path / folder
+
+
+def test_a_port_that_is_taken_on_the_second_host_gives_way_to_a_free_one():
+    with socket.socket() as taken:
+        taken.bind(("127.0.0.1", 0))
+        taken.listen()
+        port = taken.getsockname()[1]
+
+        assert access_control.free_port(port, ["127.0.0.2", "127.0.0.1"]) not in (port, 0)

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
+import shutil
 from io import BytesIO
 from pathlib import Path
 
@@ -19,11 +21,11 @@ from generator.audit.flags.flag_log import (
 )
 from generator.audit.pages.worklist import Question
 from generator.desk.pages.auditor.flags.village_questions import is_for_village, may_name_others
-from tests.support.counties import sample_config
+from tests.support.counties import ROOT, sample_config
 from tests.support.desk.accounts import Desk
 from tests.support.desk.clerks import NOW, Clerk, Page, git, in_county, lean_git_county
 from tests.support.desk.publishing import new_publishing
-from tests.support.flags.paid_twice import LEDGER, LOG, pay_twice, planted_flag
+from tests.support.flags.paid_twice import LEDGER, LOG, RECEIPT, pay_twice, planted_flag
 from tests.support.receipts import paper, photograph
 from tests.support.sample import AS_OF
 
@@ -206,3 +208,14 @@ def test_steps_and_links_from_the_desk_and_by_hand_both_reach_the_lists_reposito
     assert set(publishing.server_lists.git("show", f"main:{links}").split()) == {
         line.strip() for line in (header, *lines)
     }
+
+
+def test_a_flagged_row_links_to_its_receipt(desk: Desk, county: Path):
+    store = "site_config/demo_receipts"
+    shutil.copytree(ROOT / store, county / store)
+    flag = planted_flag(pay_twice(county))
+    township = desk.person("township", "qingxi")
+    address = f"/receipts/{RECEIPT}?village=qingshi"
+
+    assert address in township.get(f"/flags/of/qingshi/{flag.id}").html
+    assert hashlib.sha256(township.get(address).content).hexdigest() == RECEIPT

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import sys
 from io import BytesIO
 from pathlib import Path
 from zipfile import ZipFile
@@ -10,11 +11,13 @@ from zipfile import ZipFile
 import pytest
 
 from tests.support.cli import cunwu
+from tests.support.counties import changed
 from tests.support.desk.accounts import PASSWORD, ZHUYUAN, Desk
 from tests.support.desk.clerks import (
     EXPENSE,
     INCOME,
     OPENING,
+    git,
     hand_in,
     in_county,
     lean_git_county,
@@ -128,3 +131,15 @@ def test_a_picture_of_an_earlier_version_is_not_packed(desk: Desk):
     answer = desk.person("township", "qingxi").post("/handouts/archive?month=2026-09", form)
 
     assert (answer.status, "再下载一次" in answer.text) == (422, True)
+
+
+def test_a_note_takes_the_place_of_a_poster_with_personal_data(desk: Desk, county: Path, monkeypatch):
+    # Without the PDF library, the posters come as a page to print.
+    monkeypatch.setitem(sys.modules, "weasyprint", None)
+    changed(county, "content/qingxi/qingshi/finance/2026-09.csv", ("9 月垃圾清运费", "电话13812345678"))
+    git(county, "commit", "--quiet", "--all", "--message", "电话")
+
+    page = desk.person("township", "qingxi").get("/handouts/posters?month=2026-09")
+
+    assert "这一份现在不能印" in page.text
+    assert "13812345678" not in page.html

@@ -253,3 +253,18 @@ def test_a_waiting_document_that_is_taken_up_is_withdrawn_and_opens_in_its_form(
 
     assert "因检修水管" in page.html
     assert "已撤回：拿回去接着改" in clerk.get(address).text
+
+
+@pytest.mark.parametrize(("is_attached", "originals"), [(True, 0), (False, 1)])
+def test_an_erased_receipt_takes_only_an_original_that_may_hold_it(desk, county, is_attached, originals):
+    clerk = desk.person("clerk")
+    with_receipt, without = (clerk.put_in("账.csv", ledger()) for _ in range(2))
+    attached = clerk.follow(attach(clerk, work_of(with_receipt)))
+    digest = re.findall(r"/receipts/([0-9a-f]{64})", attached.html)[0]
+    hand_in(clerk, with_receipt if is_attached else without)
+    assert stored(desk)[1] == 1
+    (county / "site_config/erased_receipts.txt").write_text(f"{digest} 上面有卡号\n", encoding="utf-8")
+
+    desk.context.clean_up()
+
+    assert stored(desk)[1] == originals

@@ -206,3 +206,22 @@ def test_one_workbook_of_two_villages_submits_only_the_sound_one(desk, accountan
     page = press(accountant, drop(accountant, ("各村.xlsx", stream.getvalue())), "提交这 1 个村")
 
     assert (len(submitted(desk)), len(questions(page)), "差 1.00" in page.text) == (1, 1, True)
+
+
+def test_joined_files_keep_the_answers_about_their_rows(accountant):
+    ledger = FIRST.ledger(f"2026-10-12,村务开支,村集体,银行,其他支出,,{FIRST.paid},")
+    press(accountant, drop(accountant, ledger), "是小计，不另算")
+    cash = replace(SECOND, name=FIRST.name, opening=0).ledger()[1].decode("gbk").replace("银行", "现金")
+
+    page = press(accountant, drop(accountant, ("现金.csv", cash.encode())), "合成一份")
+
+    assert (questions(page), "茶岭村 21,304.17 9,033.60 3,795.05 26,542.72" in page.text) == ([], True)
+
+
+def test_another_months_ledger_that_is_set_aside_is_not_asked_about_again(desk, accountant):
+    page = drop(accountant, FIRST.ledger(), month="2026-11")
+    assert len(questions(page)) == 1
+
+    page = press(accountant, page, "不交这份")
+
+    assert (questions(page), submitted(desk)) == ([], [])

@@ -106,3 +106,11 @@ def test_returned_numbers_open_with_the_reviewers_reason(clerk: Clerk):
     page = clerk.follow(clerk.post(f"/submissions/{address[-16:]}/take-up"))
 
     assert "号码打不通" in page.text
+
+
+def test_the_reviewer_is_told_of_a_colleagues_number_that_was_replaced(clerk: Clerk):
+    send(clerk, clerk.get(FORM), **OFFICE)
+
+    send(clerk, clerk.get(FORM), **OFFICE | {"phone.0": "023-67894321", "role": "乡镇代理会计"})
+
+    assert "村委会办公室 023-67891234 没有了" in clerk.get(waiting(clerk)).text

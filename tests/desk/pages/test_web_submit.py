@@ -184,3 +184,26 @@ def test_a_nil_declaration_is_ticked_signed_and_entered(county: Path, tmp_path: 
     register = (county / "content/qingxi/qingshi/publications.csv").read_text(encoding="utf-8")
     assert register.splitlines()[-1].startswith("财务收支,2026-10,1,本期无,报账员,村务监督委员会,2026-12-18,")
     assert not (county / TARGET).exists()
+
+
+def test_looking_again_keeps_what_was_typed_and_submits_nothing(clerk: Clerk):
+    draft = clerk.put_in("账.csv", ledger())
+
+    page = clerk.follow(hand_in(clerk, draft, act="look", **DISPLAY))
+
+    assert {name: page.field(name) for name in DISPLAY} == DISPLAY
+    assert not clerk.context.office.waiting()
+
+
+def test_an_approval_that_cannot_move_the_branch_says_so_and_changes_nothing(clerk: Clerk, county: Path):
+    enrolled(clerk)
+    hand_in(clerk, clerk.put_in("账.csv", ledger()))
+    address = waiting(clerk)
+    hook = county / ".git/hooks/reference-transaction"
+    hook.parent.mkdir(exist_ok=True)
+    hook.write_text("#!/bin/sh\nexit 1\n", encoding="utf-8")
+    hook.chmod(0o755)
+
+    assert "没有签署成功" in reviewed(clerk, address).text
+    assert not (county / TARGET).exists()
+    assert waiting(clerk) == address

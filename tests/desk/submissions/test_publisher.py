@@ -22,6 +22,9 @@ from generator.desk.submission_service import (
 )
 from generator.desk.submissions.requests import revert_request
 from generator.desk.sync import server_clone
+from generator.desk.sync.hand_back import own_commits
+from generator.desk.sync.publisher import _has_list
+from generator.desk.sync.publisher_state import PublisherState
 from tests.support.cli import cunwu
 from tests.support.desk.accounts import PASSWORD, Desk
 from tests.support.desk.clerks import HEADING, OPENING, TARGET, TITLE, hand_in, ledger
@@ -371,3 +374,24 @@ def test_a_purge_returns_a_request_that_it_never_saw_without_its_words(county: P
     assert VALUE not in county.desk.repo.git("log", "--all")
     page = desk.person("clerk").get(f"/review/{submission_slug(asked.name)}")
     assert re.search("撤回公开.*已退回：县里清除了个人信息", page.text)
+
+
+def test_a_commit_of_no_submission_that_is_taken_back_is_reported_as_lost(county: Publishing):
+    refused = approved(county)
+    county.desk.repo.write(NEIGHBOUR, county.desk.read(NEIGHBOUR).decode() + "\n")
+    county.desk.repo.commit()
+    script = f'read old new ref; ! git merge-base --is-ancestor {refused.commit} "$new" 2>/dev/null'
+    county.hook("pre-receive", script)
+
+    county.settle()
+
+    assert "没有存上" in PublisherState.load(county.desk.home).loss(after(10).date())
+
+
+def test_only_the_approval_of_a_list_is_affected_by_a_purge_of_the_lists(county: Publishing):
+    approved(county)
+    approved(county, county.shorter_list())
+
+    unsent = own_commits(county.office.workspace.record_roots.main_repository, "HEAD", "^origin/main")
+
+    assert [_has_list(commit) for commit in unsent] == [False, True]

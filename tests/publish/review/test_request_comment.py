@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import html
+import re
 from pathlib import Path
 
 import pytest
@@ -228,3 +229,12 @@ def test_a_later_month_whose_balances_are_computed_is_listed(county: Repo):
 
     assert "2026年2月" in comment
     assert "没有直接改动，只是随前面的期间变动" in comment
+
+
+def test_an_amount_that_becomes_text_or_empty_shows_only_the_old_figure(county: Repo):
+    changed(county.root, JANUARY, ("18470", "问老周"), ("960", ""))
+
+    comment = propose(county)
+
+    assert re.search("18,470[^→]*→ （文字）", comment)
+    assert re.search("960[^→]*→ （空）", comment)

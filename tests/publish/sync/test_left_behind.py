@@ -7,7 +7,10 @@ from pathlib import Path
 import pytest
 
 from generator.core.config.settings import load_settings
+from generator.core.system.console import Console
+from generator.core.values.finding import HaltError
 from generator.publish.sync.left_behind import left_behind
+from generator.publish.sync.sync_clone import sync_clone
 from tests.support.git.repositories import Repo
 from tests.support.publish.office import append
 from tests.support.publish.shown_county import AUGUST, LIST, SETTINGS
@@ -52,3 +55,13 @@ def test_a_submission_that_the_remote_lacks_is_left_behind(clone: Repo):
     clone.git("update-ref", "refs/remotes/origin/desk/qingshi", waiting)
 
     assert reminders(clone) == ""
+
+
+def test_a_clone_on_no_branch_is_told_where_to_merge_its_commits(clone: Repo):
+    clone.git("checkout", "--quiet", "--detach")
+
+    with pytest.raises(HaltError, match=r"main.*cunwu sync") as refusal:
+        sync_clone(clone.root, "", Console(print, print), lambda *_commits: pytest.fail("Nothing is sent"))
+
+    assert str(clone.root) in str(refusal.value)
+    assert "refs/heads" not in str(refusal.value)

@@ -18,12 +18,13 @@ from generator.core.values.publication_log import START, LogEntry, LogKind, read
 from generator.privacy.purge.purge_record import ALLOWED, PurgeRecord, write_record
 from generator.publish.log.log_file import TimestampError, open_log, request_timestamp
 from generator.publish.verify.verify_signatures import (
+    predates_signing,
     unsigned_newest,
     verify_purges,
     verify_signatures,
     verify_timestamps,
 )
-from tests.support.git.repositories import allow, make_key
+from tests.support.git.repositories import Repo, allow, make_key
 from tests.support.publish.authority import Authority
 from tests.support.publish.log_entries import next_entry
 
@@ -279,3 +280,19 @@ def test_a_stamp_that_was_given_for_something_else_is_not_kept(authority: Author
         monkeypatch.setattr(authority, "stamp", lambda query: token)
         with pytest.raises(TimestampError, match="不是这一条的"):
             request_timestamp(b"another line", address)
+
+
+def test_a_log_predates_signing_until_it_changes_under_the_requirement(tmp_path: Path):
+    repo = Repo(tmp_path / "county")
+    repo.write("site_config/county.yaml", "log_signatures: optional\n")
+    repo.write(LOG, "first\n")
+    repo.commit()
+    repo.write("site_config/county.yaml", "log_signatures: required\n")
+    repo.commit()
+    assert predates_signing(repo.root)
+
+    repo.write(LOG, "first\nsecond\n")
+    assert not predates_signing(repo.root)
+
+    repo.commit()
+    assert not predates_signing(repo.root)

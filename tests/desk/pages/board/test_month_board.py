@@ -239,3 +239,17 @@ def test_the_caches_are_filled_again_on_each_new_date(desk: Desk, tmp_path: Path
             stopped.set()
 
     assert log.read_text("utf-8").splitlines() == ["各村的记录已经读好"] * 2
+
+
+def test_the_caches_are_filled_again_on_request_within_one_date(desk: Desk, tmp_path: Path):
+    log = tmp_path / "desk.log"
+    with log.open("w", encoding="utf-8") as output, redirect_stdout(output):
+        stopped = start_daily_warm_up(desk.context)
+        try:
+            wait_until(lambda: log.read_text("utf-8"), log)
+            desk.context.warm_up_again()
+            wait_until(lambda: log.read_text("utf-8").count("\n") > 1, log)
+        finally:
+            stopped.set()
+
+    assert log.read_text("utf-8").splitlines() == ["各村的记录已经读好"] * 2

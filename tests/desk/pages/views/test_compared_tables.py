@@ -61,17 +61,28 @@ def test_a_submitted_word_changes_the_totals_of_a_table_that_is_not_submitted(tm
     assert "7,800.00" in amount
 
 
-def test_a_household_that_leaves_a_list_changes_no_other_row(tmp_path: Path):
-    config = load_config(county_at(tmp_path / "county", EXAMPLES / "good/empty-register"))
+def subsidy_list(folder: Path) -> TablePath:
+    config = load_config(county_at(folder / "county", EXAMPLES / "good/empty-register"))
     village = next(village for village in walk_county(config).villages if village.folder == "dong/he")
     item = config.catalogue.versions["subsidy"][-1]
-    location = TablePath(
+    return TablePath(
         "content_private/dong/he/subsidy/2026-01.csv", village, item, Period.parse("2026-01"), ""
     )
+
+
+def test_a_household_that_leaves_a_list_changes_no_other_row(tmp_path: Path):
     before = "编号,户主,金额\n1,冉某戊,150\n2,牟某壬,100\n3,简某丙,80\n".encode()
     after = "编号,户主,金额\n1,牟某壬,100.00\n2,简某丙,95\n".encode()
 
-    changes = list_changes(location, before, after)
+    changes = list_changes(subsidy_list(tmp_path), before, after)
 
     assert [(row.kind, row.number) for row in changes.rows] == [("changed", 2), ("removed", 0)]
     assert [column for column, _old, _new in changes.rows[0].cells] == ["金额"]
+
+
+def test_a_list_that_replaces_an_unreadable_one_is_counted_and_not_compared(tmp_path: Path):
+    after = "编号,户主,金额\n1,牟某壬,100\n2,简某丙,95\n".encode()
+
+    changes = list_changes(subsidy_list(tmp_path), b"\xff\x00\xff", after)
+
+    assert (changes.summary, changes.rows) == ("原来的文件读不懂，整份换成这 2 行", ())
