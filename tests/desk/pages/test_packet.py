@@ -208,12 +208,14 @@ def test_one_workbook_of_two_villages_submits_only_the_sound_one(desk, accountan
     assert (len(submitted(desk)), len(questions(page)), "差 1.00" in page.text) == (1, 1, True)
 
 
-def test_joined_files_keep_the_answers_about_their_rows(accountant):
+@pytest.mark.parametrize("has_same_name", [False, True])
+def test_joined_files_keep_the_answers_about_their_rows(accountant, has_same_name):
     ledger = FIRST.ledger(f"2026-10-12,村务开支,村集体,银行,其他支出,,{FIRST.paid},")
     press(accountant, drop(accountant, ledger), "是小计，不另算")
     cash = replace(SECOND, name=FIRST.name, opening=0).ledger()[1].decode("gbk").replace("银行", "现金")
+    name = ledger[0] if has_same_name else "现金.csv"
 
-    page = press(accountant, drop(accountant, ("现金.csv", cash.encode())), "合成一份")
+    page = press(accountant, drop(accountant, (name, cash.encode())), "合成一份")
 
     assert (questions(page), "茶岭村 21,304.17 9,033.60 3,795.05 26,542.72" in page.text) == ([], True)
 

@@ -130,8 +130,10 @@ def join_drafts(context: AppContext, uploads: Sequence[Upload]) -> Upload:
     joined = context.begin_upload(files, TableHints())
     # Files with the same name have been numbered.
     new_names = iter(joined.files)
+    unanswered = context.read(joined)
     for upload in uploads:
-        joined = _with_answers(joined, context.read(upload), {name: next(new_names) for name in upload.files})
+        names = {name: next(new_names) for name in upload.files}
+        joined = _with_answers(joined, context.read(upload), unanswered, names)
     context.uploads.save(joined)
     joined = context.uploads.put_receipts(
         joined.key, [receipt for upload in uploads for receipt in upload.receipts]
@@ -142,18 +144,23 @@ def join_drafts(context: AppContext, uploads: Sequence[Upload]) -> Upload:
     return context.uploads.load(joined.key)
 
 
-def _with_answers(joined: Upload, source: ImportedUpload, names: dict[str, str]) -> Upload:
-    """Return ``joined`` with the answers of ``source``, whose files it has under new ``names``."""
+def _with_answers(
+    joined: Upload, source: ImportedUpload, target: ImportedUpload, names: dict[str, str]
+) -> Upload:
+    """Return ``joined`` with the answers of ``source``, whose files ``target`` has under new ``names``."""
     upload = source.upload
-    sheets = {
-        (names[file], grid.name): upload.hints_of(file, grid.name)
-        for file, workbook in source.report.workbooks.items()
-        for grid in workbook.grids
-    }
+    sheets = {}
+    # The sheet of a CSV file is named after the file, so its name changes too.
+    new_sheets = {}
+    for file, workbook in source.report.workbooks.items():
+        renamed = target.report.workbooks.get(names[file], workbook)
+        for old, new in zip(workbook.grids, renamed.grids, strict=False):
+            sheets[names[file], new.name] = upload.hints_of(file, old.name)
+            new_sheets[file, old.name] = new.name
 
     def moved(place: tuple[str, str, str]) -> tuple[str, str, str]:
         file, sheet, cell = place
-        return names.get(file, file), sheet, cell
+        return names.get(file, file), new_sheets.get((file, sheet), sheet), cell
 
     edits = {moved(place): text for place, text in upload.edits.items()}
     rows = {moved(place): word for place, word in upload.rows.items()}
