@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date
 from fnmatch import fnmatchcase
+from pathlib import Path
 from typing import NamedTuple
 
 from generator.core.config.county_config import CountyConfig
@@ -19,27 +20,47 @@ _RECORD_SUFFIXES = (*(f".{suffix}" for suffix in FORMATS), "*")
 
 
 class PageAllowances(NamedTuple):
-    """The kinds of leak that the allowlist permits in some record of a village, by the village's slug.
+    """Decides which leaks in a site's files repeat a value that the allowlist permits in a record.
 
-    Records are scanned before their pages are made, so any other value of such a kind is stopped there.
+    ``kinds`` has the kinds of leak that are allowed in some record of a village, and ``folders`` its folders
+    of records, each with its path in the county. Both are by the village's slug.
     """
 
+    allowlist: Allowlist
+    day: date
     kinds: Mapping[str, frozenset[str]]
-    languages: tuple[str, ...] = ()
+    folders: Mapping[str, list[tuple[Path, str]]]
+    languages: tuple[str, ...]
 
-    def keep(self, leaks: Iterable[Leak]) -> Iterator[Leak]:
-        """Yield the leaks in files of a site that no allowance for a record explains."""
+    def keep(
+        self, leaks: Sequence[Leak], read: Callable[[str], bytes], offices: frozenset[str]
+    ) -> list[Leak]:
+        """Return the leaks that no allowance for a record explains; ``read`` returns a file of the site."""
+        files: dict[tuple[tuple[str, ...], str], set[str]] = {}
         for leak in leaks:
-            top_folder, _slash, rest = leak.file.partition("/")
-            path = rest if top_folder in self.languages else leak.file
-            if path.startswith(_PORTAL_FILES_WITH_RECORDS):
-                # These files quote the records of every village.
-                is_allowed = any(leak.kind in kinds for kinds in self.kinds.values())
-            else:
-                slug = path.partition("/")[0]
-                is_allowed = leak.kind in self.kinds.get(slug, ())
-            if not is_allowed:
-                yield leak
+            if slugs := self._villages_allowing(leak):
+                files.setdefault((slugs, leak.kind), set()).add(leak.file)
+        if not files:
+            return list(leaks)
+        # The detectors are slow to import, and most publications have no allowance to examine.
+        from generator.privacy.scan.allowed_values import identifiers_in, not_in_allowed_records
+
+        explained: set[tuple[str, str]] = set()
+        for (slugs, kind), names in files.items():
+            by_file = {name: identifiers_in(name, read(name), kind, offices) for name in names}
+            shown = {identifier for identifiers in by_file.values() for identifier in identifiers}
+            folders = [folder for slug in slugs for folder in self.folders[slug]]
+            refused = not_in_allowed_records(shown, kind, folders, self.allowlist, self.day)
+            explained.update((name, kind) for name in names if refused.isdisjoint(by_file[name]))
+        return [leak for leak in leaks if (leak.file, leak.kind) not in explained]
+
+    def _villages_allowing(self, leak: Leak) -> tuple[str, ...]:
+        """Return the villages whose records the leak's file may quote, and which allow its kind."""
+        top_folder, _slash, rest = leak.file.partition("/")
+        path = rest if top_folder in self.languages else leak.file
+        quotes_all = path.startswith(_PORTAL_FILES_WITH_RECORDS)
+        slugs = list(self.kinds) if quotes_all else [path.partition("/")[0]]
+        return tuple(slug for slug in slugs if leak.kind in self.kinds.get(slug, ()))
 
 
 def page_allowances(
@@ -47,20 +68,19 @@ def page_allowances(
 ) -> PageAllowances:
     """Return what ``allowlist`` lets the pages of ``villages`` hold on ``day``."""
     settings = config.settings
-    roots = [
-        config.display_path(root) for root in (settings.content, settings.private_content) if root is not None
-    ]
+    roots = [root for root in (settings.content, settings.private_content) if root is not None]
     entries = [entry for entry in allowlist.in_force(day) if entry.file.lower().endswith(_RECORD_SUFFIXES)]
-    if not entries:
-        return PageAllowances({}, settings.languages)
     kinds = {}
-    for village in villages:
-        village_kinds = set()
-        for entry in entries:
-            if any(_can_match_below(entry.file, f"{root}/{village.folder}") for root in roots):
-                village_kinds.add(entry.kind)
-        kinds[village.slug] = frozenset(village_kinds)
-    return PageAllowances({slug: allowed for slug, allowed in kinds.items() if allowed}, settings.languages)
+    folders = {}
+    for village in villages if entries else ():
+        own = [(root / village.folder, f"{config.display_path(root)}/{village.folder}") for root in roots]
+        allowed = {
+            entry.kind for entry in entries for _path, name in own if _can_match_below(entry.file, name)
+        }
+        if allowed:
+            kinds[village.slug] = frozenset(allowed)
+            folders[village.slug] = own
+    return PageAllowances(allowlist, day, kinds, folders, settings.languages)
 
 
 def _can_match_below(pattern: str, folder: str) -> bool:

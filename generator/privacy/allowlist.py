@@ -56,6 +56,10 @@ class AllowlistEntry(NamedTuple):
             return False
         if self.until is not None and day > self.until:
             return False
+        return self.matches(file)
+
+    def matches(self, file: str) -> bool:
+        """Return whether the entry's pattern matches ``file``, a path in the county."""
         return _pattern(self.file).fullmatch(file) is not None
 
 

@@ -217,16 +217,22 @@ class PrivacyGate:
 
     def leaks_of_files(self, village: Village | None, files: Iterable[File]) -> list[Leak]:
         """Return the blocking leaks in output files; ``village`` is None for the portal."""
-        scanner = LeakScanner(self._offices(village))
+        offices = self._offices(village)
+        scanner = LeakScanner(offices)
         # The village's own offices come first: most pages name no others.
         contacts = [*(village.contacts if village else ()), *self._contacts_of(village)]
         links = {link: _count_runs(link) for contact in contacts for link in _links_to(contact)}
         leaks: list[Leak] = []
+        contents: dict[str, bytes] = {}
         for file in files:
             if _may_leak(file.path, file.content, links):
-                leaks += scanner.scan(file.path, read_file(file.path, file.content), is_content=False)
+                found = scanner.scan(file.path, read_file(file.path, file.content), is_content=False)
+                for leak in self._not_allowed(found):
+                    if leak.is_error:
+                        leaks.append(leak)
+                        contents[leak.file] = file.content
         allowed = page_allowances(self._allowlist, self._config, [village] if village else [], self._day)
-        return [leak for leak in allowed.keep(self._not_allowed(leaks)) if leak.is_error]
+        return allowed.keep(leaks, contents.__getitem__, offices)
 
     def leaking_files(self, village: Village, folder: Path, names: Sequence[str]) -> list[str]:
         """Return those of the files ``names`` below ``folder`` that hold a blocking leak."""

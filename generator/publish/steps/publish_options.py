@@ -6,7 +6,7 @@ import os
 from collections.abc import Container
 from dataclasses import dataclass
 from datetime import date
-from functools import lru_cache
+from functools import lru_cache, partial
 from pathlib import Path
 
 from generator.core.config.county_config import CountyConfig
@@ -79,8 +79,16 @@ class _Scanner:
         from generator.privacy.detectors.prefilter import may_block
         from generator.privacy.scan.scan_folder import scan_output
 
-        leaks = scan_output(folder, offices=_offices(self.phones), only=only, prefilter=may_block)
-        return list(self.in_pages.keep(self.allowlist.keep(leaks, self.day)))
+        offices = _offices(self.phones)
+        leaks = scan_output(folder, offices=offices, only=only, prefilter=may_block)
+        errors = [leak for leak in self.allowlist.keep(leaks, self.day) if leak.is_error]
+        return self.in_pages.keep(errors, partial(_read, folder), offices)
+
+
+def _read(folder: Path, name: str) -> bytes:
+    # A leak's path is redacted if it contains an identifier, and then it names no file.
+    path = folder / name
+    return path.read_bytes() if path.is_file() else b""
 
 
 @lru_cache(maxsize=1)  # every village asks, and a city has thousands of offices
