@@ -14,8 +14,10 @@ from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple
 
+from generator.compare.versions.public_versions import is_record
 from generator.core.config.county_config import CountyConfig
 from generator.core.config.permissions import BANK_MARKS
+from generator.core.git.file_versions import committed_file
 from generator.core.values.item import FORMATS
 from generator.core.values.manifest import NAME as MANIFEST
 from generator.core.values.manifest import UNBUILT, Manifest
@@ -33,10 +35,12 @@ from generator.core.values.shown_records import (
     read_aspects,
     read_shown,
 )
+from generator.core.values.village import Village
 from generator.publish.releases.rollback_hold import folder_of
 from generator.publish.releases.stage_release import manifest_in, names_in
-from generator.read.folders.find_files import County
+from generator.read.folders.find_files import COUNTY, TOWNSHIP, County
 from generator.read.folders.stored_files import COMMITMENT_SUFFIX, record_key
+from generator.read.folders.village_file import read_village
 from generator.read.record_path import in_other_folder, stored_subject
 from generator.read.stems.standing_files import path_on_disk
 
@@ -128,7 +132,7 @@ class SiteChange:
 
         The page of a record that was deleted on purpose does not count as lost.
         """
-        folders = {slug: folder for folder, slug in self.slugs.items()}
+        folders = self._folders
         unbuilt = self.built.named(UNBUILT)
         yield from (KeptVillage(slug, folders.get(slug, ""), KeepReason.UNBUILT) for slug in unbuilt)
         for manifest_name, root_hash in self.former.parts.items():
@@ -136,20 +140,29 @@ class SiteChange:
             if self.served is None or self.built.parts.get(manifest_name) == root_hash or slug in unbuilt:
                 continue
             folder = self._served_folder(slug, folders.get(slug, ""))
-            current_folder = folders.get(slug, folder)
-            if current_folder != folder and not self._has_moved(folder, current_folder):
-                yield KeptVillage(slug, folder, KeepReason.TAKEN)
+            yield from self._loss(slug, folder, self._pages_of(self.served, slug))
+
+    def logged_losses(self, shown: Mapping[str, Collection[str]]) -> Iterator[KeptVillage]:
+        """Yield the ``losses`` on a machine that lacks the live release.
+
+        ``shown`` has the records that the log states for each village. A village without any loses nothing.
+        """
+        for village_path, names in shown.items():
+            paths = (f"{village_path}/{name}" for name in names)
+            records = [path for path in paths if path in self.logged and is_record(path)]
+            if not records:
                 continue
-            lost = self._pages_of(self.served, slug) - self.built_pages(slug)
-            if not lost:
+            folder = village_path.removeprefix(self._base)
+            slug = self._logged_slug(folder)
+            if slug in self.built.named(UNBUILT):
+                yield KeptVillage(slug, folder, KeepReason.UNBUILT)
                 continue
-            records = tuple(
-                path for path in self._logged_by_folder.get(folder, ()) if self._address(path) in lost
-            )
-            if manifest_name not in self.built.parts:
-                yield KeptVillage(slug, folder, KeepReason.GONE)
-            elif unintended := tuple(path for path in records if not self._is_withdrawn(path)):
-                yield KeptVillage(slug, folder, KeepReason.RECORDS, unintended)
+            if f"{slug}/{MANIFEST}" in self.built.parts:
+                built = _read_page_states(self.site, slug) or ShownVillage("")
+                records = [
+                    path for path in records if path.removeprefix(f"{village_path}/") not in built.records
+                ]
+            yield from self._loss(slug, folder, frozenset(map(self._address, records)))
 
     def unreached(self) -> Iterator[KeptVillage]:
         """Yield each village that lacks lists or receipts because their repository was unreachable."""
@@ -211,6 +224,41 @@ class SiteChange:
     def built_pages(self, slug: str) -> frozenset[str]:
         """Return the addresses of a built village's pages below its home, such as "finance/2026-03"."""
         return self._pages_of(self.site, slug) if f"{slug}/{MANIFEST}" in self.built.parts else frozenset()
+
+    def _loss(self, slug: str, folder: str, pages: frozenset[str]) -> Iterator[KeptVillage]:
+        """Yield the village in ``folder`` if it would lose ``slug``, or a record among its live ``pages``."""
+        current_folder = self._folders.get(slug, folder)
+        if current_folder != folder and not self._has_moved(folder, current_folder):
+            yield KeptVillage(slug, folder, KeepReason.TAKEN)
+            return
+        lost = pages and pages - self.built_pages(slug)
+        if not lost:
+            return
+        records = (path for path in self._logged_by_folder.get(folder, ()) if self._address(path) in lost)
+        if f"{slug}/{MANIFEST}" not in self.built.parts:
+            yield KeptVillage(slug, folder, KeepReason.GONE)
+        elif unintended := tuple(path for path in records if not self._is_withdrawn(path)):
+            yield KeptVillage(slug, folder, KeepReason.RECORDS, unintended)
+
+    def _logged_slug(self, folder: str) -> str:
+        """Return the slug with which the village or office in ``folder`` was last published."""
+        file = f"{folder}/village.yaml"
+        digest = self.logged.get(f"{self._base}{file}")
+        if folder in self.slugs and digest == self.records.get(f"{self._base}{file}"):
+            return self.slugs[folder]
+        content = self.config.settings.content
+        version = committed_file(content, file, digest, None) if digest else None
+        township, _slash, name = folder.partition("/")
+        village = read_village(content / folder, self.config, township, version.content) if version else None
+        if isinstance(village, Village):
+            return village.slug
+        if folder == COUNTY:
+            return "county"
+        return self.slugs.get(folder, township if name == TOWNSHIP else name)
+
+    @cached_property
+    def _folders(self) -> dict[str, str]:
+        return {slug: folder for folder, slug in self.slugs.items()}
 
     @cached_property
     def _base(self) -> str:

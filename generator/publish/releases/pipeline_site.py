@@ -13,7 +13,8 @@ class PipelineSite:
 
     # The manifest of the last release, if its files passed today's privacy rules.
     passed: Manifest = field(default_factory=lambda: Manifest({}))
-    # Whether the built site is no longer needed, so that its villages can be moved into the release.
+    # Whether the job's folders are discarded, because a code host or a bucket serves the site. The built
+    # villages can then be moved into the release.
     is_disposable: bool = False
     # The villages whose files this run took from the cache, and hashed.
     restored: frozenset[str] = frozenset()

@@ -28,12 +28,13 @@ from generator.core.git.ssh_signatures import Signer
 from generator.core.language import _
 from generator.core.system.file_lock import file_lock
 from generator.core.system.verbose import log_step
-from generator.core.values.finding import Finding, Place, SetupError
+from generator.core.values.finding import Finding, HaltError, Place, SetupError
 from generator.core.values.manifest import HELD, KEPT, RULES, Manifest
 from generator.core.values.manifest import NAME as MANIFEST
 from generator.core.values.period import read_stem
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import LogEntry, state_after
+from generator.core.values.shown_records import shown_after
 from generator.core.values.village import Village
 from generator.publish.display_periods import PublicationRegisters
 from generator.publish.log.log_file import LogFile, open_log, purge_lines
@@ -49,6 +50,7 @@ from generator.publish.releases.record_hashes import (
     record_hashes,
     save_logged_tree,
 )
+from generator.publish.releases.release_notice import loss_refusal
 from generator.publish.releases.release_size import staged_size
 from generator.publish.releases.release_sources import (
     logged_manifest,
@@ -211,6 +213,9 @@ def publish_site(
         )
         if problems := outdated_site(change, options.outdated(change)):
             return problems
+        pipeline = options.pipeline or PipelineSite()
+        if pipeline.is_disposable and not options.is_takedown:
+            _require_no_loss(change, log)
         registers = PublicationRegisters(config, county=county)
         plan = plan_release(
             change,
@@ -231,7 +236,6 @@ def publish_site(
         logged = logged_manifest(config, plan.manifest, log.entries[-1]) if is_empty else None
         line = log.entries[-1] if logged else entry
         name = name_of(line.number, line.site)
-        pipeline = options.pipeline or PipelineSite()
         log_step(_("Copying the files that changed"))
         with stage(
             site,
@@ -273,6 +277,19 @@ def publish_site(
         prune_releases(target, log, options, registers, tree_reader(staged.known))
         late = _late_displays(log, registers) if isinstance(result, PublishResult) else ()
         return result._replace(notice=plan.notice._replace(late=late), usage=usage)
+
+
+def _require_no_loss(change: SiteChange, log: LogFile) -> None:
+    """Raise HaltError if a code host, which replaces its whole site, would lose pages by mistake.
+
+    The previous site then stays online, and the run removes its expired lists. After a purge it may not stay.
+    """
+    if log.last_purge == len(log.entries):
+        return
+    shown = shown_after(entry.shown for entry in log.entries)
+    if village := next(change.logged_losses(shown), None):
+        # The administrator publishes from a clone, which does not have the pipeline's target.
+        raise HaltError(loss_refusal(village, Path("../www")))
 
 
 def _late_displays(log: LogFile, registers: PublicationRegisters) -> tuple[str, ...]:

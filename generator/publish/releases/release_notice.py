@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from generator.core.language import _, join_list
+from generator.core.language import _, join_list, join_texts
 from generator.core.values.manifest import HELD, KEPT, Manifest
 from generator.core.values.publication_log import LogEntry, LogKind
 from generator.publish.releases.kept_villages import KeepReason, KeptVillage
@@ -42,11 +42,7 @@ def notice_lines(notice: ReleaseNotice, target: Path) -> Iterator[str]:
             "downloads) also stays as it was last published"
         )
     if faulty := [village for village in broken if village.reason is not KeepReason.UNREACHED]:
-        advice = _(
-            "Fix this and push again. To remove the pages instead, "
-            "an administrator must run cunwu publish {target} --drop {slug} --push"
-        )
-        yield advice.format(target=target, slug=faulty[0].slug)
+        yield _advice(faulty[0], target)
     for village in notice.lost:
         if village.reason is not KeepReason.ROLLBACK:
             message = _(
@@ -70,6 +66,19 @@ def notice_lines(notice: ReleaseNotice, target: Path) -> Iterator[str]:
         )
     yield from notice.late
     yield from _rollback_lines(notice, target)
+
+
+def loss_refusal(village: KeptVillage, target: Path) -> str:
+    """Return why nothing is published on a code host, which cannot keep the pages of one ``village``."""
+    problem = _("Nothing new is published, because {slug} would lose published pages: {why}")
+    return join_texts("\n", (problem.format(slug=village.slug, why=_why(village)), _advice(village, target)))
+
+
+def _advice(village: KeptVillage, target: Path) -> str:
+    return _(
+        "Fix this and push again. To remove the pages instead, "
+        "an administrator must run cunwu publish {target} --drop {slug} --push"
+    ).format(target=target, slug=village.slug)
 
 
 def kept_notes(manifest: Manifest | None, entries: Sequence[LogEntry] = ()) -> Iterator[str]:

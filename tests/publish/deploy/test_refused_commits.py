@@ -20,7 +20,7 @@ from generator.render.data import load_village
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, POSTED_LIST, HookedServer
-from tests.support.publish.shown_county import LIST, PERSONS, REGISTER
+from tests.support.publish.shown_county import AUGUST, LIST, PERSONS, REGISTER, VILLAGE
 
 pytestmark = pytest.mark.slow
 
@@ -128,6 +128,46 @@ def test_a_list_expires_and_nothing_of_the_refused_commit_is_published(county: H
     assert county.is_uncorrected()
 
 
+LOSSES = {
+    "missing folder": lambda county: county.git("rm", "-r", "--quiet", VILLAGE),
+    "mistyped slug": lambda county: county.edit(f"{VILLAGE}/village.yaml", "slug: qingshi", "slug: qinshi"),
+    "mistyped period": lambda county: county.git("mv", AUGUST, AUGUST.replace("2026-08", "2026-80")),
+}
+
+
+@pytest.mark.parametrize("name", LOSSES)
+def test_a_code_host_gets_no_site_that_has_lost_pages_by_mistake(county: Host, name: str):
+    LOSSES[name](county)
+    county.send()
+
+    assert "--drop qingshi" in county.deploy("staged", 2, 1)
+    assert not (county.www / "current").exists()
+
+
+def test_a_list_expires_on_a_code_host_while_its_village_s_folder_is_missing(county: Host):
+    LOSSES["missing folder"](county)
+    county.send()
+
+    county.deploy("staged", 6, 0)
+
+    assert county.shows() == (False, True, True)
+
+
+def test_a_code_host_withdraws_a_deleted_record_and_a_dropped_village(county: Host):
+    county.git("rm", "--quiet", LEDGER)
+    county.send()
+    county.deploy("staged", 2, 0)
+    assert "整份撤下" in county.page("zhuyuan/corrections/index.html")
+
+    LOSSES["missing folder"](county)
+    with patch("generator.commands.common_options.datetime", wraps=datetime) as clock:
+        clock.now.return_value = datetime(2026, 10, 3, tzinfo=UTC)
+        county.publish("--drop", "qingshi", "--push")
+    county.deploy("staged", 3, 0)
+
+    assert not (county.www / "current/qingshi").exists()
+
+
 def test_a_run_that_is_refused_after_its_build_leaves_no_list_for_the_cache(county: Host):
     county.append(COUNTY, "size_limit_mb: 1\nlanguages: [zh-Hans, zh-Hant, en]\n")
     county.send()
@@ -199,7 +239,7 @@ def test_a_record_that_crashes_the_build_keeps_no_list_on_a_code_host(county: Ho
     county.edit(LEDGER, "修剪", "砍伐")
     county.send()
 
-    assert "流水线到这里停下" in county.deploy("staged", 6, 0)
+    assert "公开过的网页会丢失" in county.deploy("staged", 6, 0)
     assert county.shows() == (False, True, True)
     assert county.page(LOG).count("\n") == 2
 
