@@ -116,3 +116,26 @@ def test_a_list_on_display_that_this_machine_lacks_is_not_called_clean(county: R
 
     assert done.returncode == 1
     assert "这里没有这份名单" in done.stderr
+
+
+def test_the_copy_of_the_site_that_mkdocs_built_is_deleted(county: Repo):
+    changed(county.root, LEDGER, (PLAIN, f"付{NAME}修路灯"))
+    page = "build/mkdocs/xi/index.html"
+    written(county.root, page, f"<p>付{NAME}修路灯</p>")
+
+    done = erase(county)
+
+    assert done.returncode == 0
+    assert not (county.root / page).exists()
+
+
+def test_a_private_list_in_yaml_that_still_has_the_value_is_named(county: Repo):
+    changed(county.root, LEDGER, (PLAIN, f"付{NAME}修路灯"))
+    written(
+        county.root, "content_private/dong/xi/subsidy/2025Q4--elderly.yaml", f"- 姓名: {NAME}\n  金额: 360\n"
+    )
+
+    done = erase(county)
+
+    assert done.returncode == 1
+    assert "2025Q4--elderly.yaml 里也有" in done.stderr

@@ -59,6 +59,11 @@ class BuildPaths:
         return self.states.parent / "clean-records"
 
     @property
+    def mkdocs(self) -> Path:
+        """Return where ``mkdocs build`` copies the site unless ``site_dir`` is changed."""
+        return self.states.parent / "mkdocs"
+
+    @property
     def posters(self) -> Path:
         """Return where posters are written unless another folder is named."""
         return self.states.parent / "posters"

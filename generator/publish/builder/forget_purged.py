@@ -39,7 +39,7 @@ def forget_purged(root: Path, paths: BuildPaths, private: Path | None = None) ->
     # Imported here because most counties never purge, and the import would slow down every push.
     from generator.publish.builder.posters.expired_posters import NOTE as POSTER_NOTE
 
-    for folder in (paths.site, paths.audit, paths.posters, paths.flags.parent, paths.states):
+    for folder in (paths.site, paths.audit, paths.mkdocs, paths.posters, paths.flags.parent, paths.states):
         with build_disk_errors(str(folder)):
             if folder.is_dir():
                 for path in list(folder.iterdir()):

@@ -20,6 +20,7 @@ from generator.core.git.ssh_signatures import find_signer
 from generator.core.language import _
 from generator.core.system.console import Console
 from generator.core.values.finding import SetupError
+from generator.core.values.item import TABLE_FORMATS
 from generator.core.values.publication_log import NAME as LOG
 from generator.privacy.purge.erased_history import site_refs
 from generator.privacy.purge.purge_history import PurgeRefusedError
@@ -29,6 +30,7 @@ from generator.publish.erasure.purge_host import host_has_forgotten
 from generator.publish.erasure.purge_lists import county_beside, holds_lists
 from generator.publish.erasure.purge_proof import cells_with_value
 from generator.publish.erasure.sweep import LEFT_OVER, forget_output, sweep_other_folders
+from generator.read.folders.stored_files import format_of
 
 # A code host keeps these for merge requests and pipelines, and lets nobody push them.
 _HOST_REF_PREFIXES = (
@@ -179,10 +181,11 @@ def finish_here(root: Path, patterns: ValuePatterns, console: Console) -> bool:
             forget_output(county)
         return True  # not a county's repository, for example the private one
     forget_output(root)
-    paths = sorted(private.rglob("*.[cC][sS][vV]")) if private is not None and patterns.values else []
+    paths = sorted(private.rglob("*")) if private is not None and patterns.values else []
+    tables = [path for path in paths if format_of(path.name) in TABLE_FORMATS and path.is_file()]
     lists = [
         path
-        for path in paths
+        for path in tables
         if patterns.occur_in(path.read_bytes()) or any(cells_with_value(path, "-", patterns))
     ]
     for path in lists:
