@@ -117,7 +117,8 @@ class GitLab:
         is_found = request.path.startswith("/projects/12/pipeline_schedules?")
         request.send_response(200 if is_allowed and is_found else 401)
         request.end_headers()
-        request.wfile.write(json.dumps([{"ref": ref, "active": True} for ref in self.refs]).encode())
+        schedules = [{"ref": ref, "cron": "17 4 * * *", "active": True} for ref in self.refs]
+        request.wfile.write(json.dumps(schedules).encode())
 
     def run(self, source: str = "push", token: str = TOKEN) -> dict[str, str]:
         project = {"CI_API_V4_URL": self.url.rstrip("/"), "CI_PROJECT_ID": "12"}

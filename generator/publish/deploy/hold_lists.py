@@ -144,7 +144,7 @@ def _waiting_notices(postings: Sequence[_Posting], branch: str, *, is_known: boo
         notices.append(
             _(
                 "The schedules could not be read: CUNWU_COMMENT is missing or has expired, or GitLab did "
-                "not answer. If the schedule exists already, its next run publishes the names."
+                "not answer. Renew the token if necessary, and run the pipeline again."
             )
         )
     return notices

@@ -20,6 +20,8 @@ _PUSHED_LINE = re.compile(rf"^{_PUSHED}: (\d{{4}}-\d\d-\d\d)$", re.MULTILINE)
 # More commits of the log than the nightly runs of 60 days can make.
 _MOST_COMMITS = 500
 _SECONDS = 30
+# The day of the month, the month and the day of the week in a cron pattern.
+_EVERY_DAY = ["*", "*", "*"]
 
 
 class GitHubRun(NamedTuple):
@@ -58,18 +60,17 @@ class GitLabRun:
     one that posts comments.
     """
 
-    is_scheduled: bool
     project: str
     token: str = field(repr=False)
 
     def has_schedule(self, branch: str) -> bool | None:
-        """Return whether ``branch`` has an active schedule, or None if that is unknown.
+        """Return whether ``branch`` has an active daily schedule, or None if that is unknown.
 
-        An inactive schedule can be run by hand, so a scheduled run counts only if GitLab does not answer.
+        An inactive schedule can be run by hand, so a scheduled run does not prove that one is active.
         """
         refs = self._scheduled_refs()
         if refs is None:
-            return True if self.is_scheduled else None
+            return None
         return branch in refs or f"refs/heads/{branch}" in refs
 
     def _scheduled_refs(self) -> set[str] | None:
@@ -82,7 +83,8 @@ class GitLabRun:
         headers = {"PRIVATE-TOKEN": self.token}
         try:
             response = http_request(address, headers=headers, seconds=_SECONDS, follows=False)
-            return {schedule["ref"] for schedule in json.loads(response.content) if schedule["active"]}
+            active = [schedule for schedule in json.loads(response.content) if schedule["active"]]
+            return {schedule["ref"] for schedule in active if schedule["cron"].split()[2:] == _EVERY_DAY}
         except (OSError, ValueError, KeyError, TypeError):
             return None
 
@@ -100,7 +102,6 @@ def host_run(variables: Mapping[str, str]) -> HostRun | None:
         return None
     if "CI_PIPELINE_SOURCE" in variables:
         return GitLabRun(
-            is_scheduled=variables["CI_PIPELINE_SOURCE"] == "schedule",
             project=f"{variables.get('CI_API_V4_URL', '')}/projects/{variables.get('CI_PROJECT_ID', '')}",
             token=variables.get("CUNWU_COMMENT", ""),
         )

@@ -104,13 +104,14 @@ def test_the_manual_names_every_secret_that_the_pipeline_reads(name: str):
 @pytest.mark.parametrize(
     ("source", "status", "body", "code"),
     [
-        ("push", 200, b'[{"id":1,"ref":"refs/heads/main","active":true}]', 0),
-        ("push", 200, b'[{"id":1,"ref":"main","active":true}]', 0),
-        ("push", 200, b'[{"id":1,"ref":"refs/heads/main-old","active":true}]', 1),
+        ("push", 200, b'[{"id":1,"ref":"refs/heads/main","cron":"17 4 * * *","active":true}]', 0),
+        ("push", 200, b'[{"id":1,"ref":"main","cron":"17 4 * * *","active":true}]', 0),
+        ("push", 200, b'[{"id":1,"ref":"refs/heads/main-old","cron":"17 4 * * *","active":true}]', 1),
+        ("push", 200, b'[{"id":1,"ref":"main","cron":"17 4 * * 1","active":true}]', 1),
         ("push", 200, b"[]", 1),
         ("push", 401, b"{}", 2),
         ("schedule", 200, b"[]", 1),
-        ("schedule", 401, b"{}", 0),
+        ("schedule", 401, b"{}", 2),
     ],
 )
 @pytest.mark.usefixtures("system_tools")

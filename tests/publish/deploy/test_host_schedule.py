@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import json
 from datetime import date
+from http.server import BaseHTTPRequestHandler
 from pathlib import Path
 
 import pytest
 
 from generator.publish.deploy.host_schedule import GitHubRun, host_run
 from tests.support.git.repositories import Repo
+from tests.support.web_answers import answering
 
 TODAY = date(2026, 12, 1)
 LOGGED = "Register publication 2 [skip ci]\n\nLog-Entry: 2"
@@ -48,3 +51,23 @@ def test_a_run_that_is_started_again_or_by_hand_is_not_a_push(event: str, attemp
 
 def test_gitea_s_run_is_not_taken_for_github_s():
     assert host_run({"CI": "true", "GITHUB_ACTIONS": "true", "GITHUB_EVENT_NAME": "schedule"}) is None
+
+
+@pytest.mark.parametrize(
+    ("token", "cron", "expected"),
+    [("made-up", "17 4 * * *", True), ("made-up", "17 4 * * 1", False), ("", "17 4 * * *", None)],
+    ids=["daily", "weekly", "no token"],
+)
+def test_a_scheduled_run_on_gitlab_relies_only_on_a_daily_schedule_that_it_can_read(
+    token: str, cron: str, expected: bool | None
+):
+    def answer(request: BaseHTTPRequestHandler) -> None:
+        request.send_response(200)
+        request.end_headers()
+        request.wfile.write(json.dumps([{"ref": "main", "cron": cron, "active": True}]).encode())
+
+    variables = {"CUNWU_STAGED": "1", "CI_PIPELINE_SOURCE": "schedule", "CUNWU_COMMENT": token}
+    with answering(answer) as address:
+        run = host_run(variables | {"CI_API_V4_URL": address.rstrip("/"), "CI_PROJECT_ID": "12"})
+
+        assert run.has_schedule("main") is expected

@@ -157,11 +157,11 @@ pages:
     - |
       plans=$(curl --silent --fail --header "PRIVATE-TOKEN: $CUNWU_COMMENT" \
         "$CI_API_V4_URL/projects/$CI_PROJECT_ID/pipeline_schedules?scope=active") || {
-        [ "$CI_PIPELINE_SOURCE" != schedule ] || exit 0
-        echo "查不到有没有每夜的运行（要有 CUNWU_COMMENT）：请到 Build → Pipeline schedules 自己看"
+        echo "查不到 Build → Pipeline schedules 里的定时，新的名单先不上网：请设置或换新 CUNWU_COMMENT"
         exit 2
       }
-      printf '%s' "$plans" | grep -Eq "\"ref\": ?\"(refs/heads/)?$CI_DEFAULT_BRANCH\"" || {
-        echo "主分支没有定时的运行，期满的名单不会下线：请照手册的「放到别处」，在 Build → Pipeline schedules 建一个"
+      printf '%s' "$plans" | tr '{' '\n' | grep -E '"cron": ?"[^"]* \* \* \*"' |
+        grep -Eq "\"ref\": ?\"(refs/heads/)?$CI_DEFAULT_BRANCH\"" || {
+        echo "主分支没有每天定时的运行，期满的名单不会下线：请照手册的「放到别处」，在 Build → Pipeline schedules 建一个"
         exit 1
       }
