@@ -30,8 +30,8 @@ class SizeLimit(NamedTuple):
 
     megabytes: int
     name: str  # untranslated
-    # False if the host's administrator may have raised the limit; then it never refuses a site.
-    is_binding: bool = True
+    # False if the host's administrator may have raised the limit; then the county can set a higher one.
+    is_fixed: bool = True
     # The host's default limit on files and folders, or 0. It never refuses a site.
     entries: int = 0
 
@@ -42,7 +42,7 @@ HOST_LIMITS = {
     "gitlab": SizeLimit(
         85,
         N_("the default GitLab Pages limit (after allowing for compressed copies)"),
-        is_binding=False,
+        is_fixed=False,
         entries=200_000,
     ),
 }
@@ -82,11 +82,6 @@ class HostUsage(NamedTuple):
     def is_over(self) -> bool:
         """Return whether the site is beyond the limit."""
         return self.size.megabytes > self.limit.megabytes
-
-    @property
-    def is_refused(self) -> bool:
-        """Return whether the site may not be published."""
-        return self.is_over and self.limit.is_binding
 
     @property
     def years_left(self) -> float:
@@ -157,7 +152,7 @@ def size_limit(settings: Settings, host: str) -> SizeLimit | None:
     of_host = HOST_LIMITS.get(host)
     if not settings.size_limit_mb:
         return of_host
-    if of_host and of_host.is_binding and of_host.megabytes <= settings.size_limit_mb:
+    if of_host and of_host.is_fixed and of_host.megabytes <= settings.size_limit_mb:
         return of_host
     entries = of_host.entries if of_host else 0
     return SizeLimit(settings.size_limit_mb, N_("the county's limit (size_limit_mb)"), entries=entries)

@@ -176,6 +176,10 @@ class Pipeline(Road):
         (self.clone / "ci").mkdir(exist_ok=True)
         for name in ("publish.sh", "clean.sh"):
             shutil.copyfile(self._templates / name, self.clone / "ci" / name)
+        if self._job.variables["CUNWU_PAGES"] == "gitlab":
+            # A large county needs a GitLab whose default limit was raised.
+            with (self.clone / "site_config/county.yaml").open("a", encoding="utf-8") as settings:
+                settings.write("size_limit_mb: 100000\n")
         _commit(self.clone)
         run("git", "init", "--bare", "--initial-branch=main", self.origin)
 
@@ -254,7 +258,7 @@ def gitlab_api() -> Iterator[str]:
     def answer(request: BaseHTTPRequestHandler) -> None:
         request.send_response(200)
         request.end_headers()
-        request.wfile.write(b'[{"ref": "main", "active": true}]')
+        request.wfile.write(b'[{"ref": "main", "cron": "17 4 * * *", "active": true}]')
 
     with answering(answer) as address:
         yield address.rstrip("/")

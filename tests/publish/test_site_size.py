@@ -65,10 +65,15 @@ def test_a_small_county_is_given_no_date(villages: int):
 
 @pytest.mark.parametrize(
     ("host", "total", "is_refused"),
-    [("github", 1024 * MB, False), ("github", 1024 * MB + 1, True), ("gitlab", 500 * MB, False)],
+    [
+        ("github", 1024 * MB, False),
+        ("github", 1024 * MB + 1, True),
+        ("gitlab", 85 * MB, False),
+        ("gitlab", 85 * MB + 1, True),
+    ],
 )
-def test_only_a_site_beyond_a_known_limit_is_refused(host: str, total: int, is_refused: bool):
-    assert after_a_year(SiteSize(total), 1, host).is_refused == is_refused
+def test_only_a_site_beyond_its_host_s_default_limit_is_refused(host: str, total: int, is_refused: bool):
+    assert after_a_year(SiteSize(total), 1, host).is_over == is_refused
 
 
 def test_a_refusal_gives_the_size_and_the_limit():
@@ -110,4 +115,4 @@ def test_gitlab_s_limit_on_entries_is_announced_a_year_ahead_and_refuses_nothing
     )
 
     assert (f"{entries:,}" in usage.advice) == is_warned
-    assert not usage.is_refused
+    assert not usage.is_over

@@ -49,7 +49,7 @@ def examine_size(paths: ServerPaths, config: CountyConfig, today: date) -> Itera
     usage = host_usage(size, limit, settings=config.settings, villages=villages, day=today)
     state = Health.DOUBTFUL if usage.advice else Health.GOOD
     message = _("At the last publication: {usage}").format(usage=usage.message) if noted else usage.message
-    yield HealthReading("size", Health.BAD if usage.is_refused else state, message, usage.advice)
+    yield HealthReading("size", Health.BAD if usage.is_over else state, message, usage.advice)
 
 
 def _last_note(root: Path) -> str:

@@ -262,7 +262,7 @@ def publish_site(
                 if options.has_compressed_copies:
                     precompress_portal(staged)
                 result = UnchangedSite(_switch_to(config, staged, log, entry.as_of, options)[0], line.number)
-            elif usage and usage.is_refused and not is_removal:
+            elif usage and usage.is_over and not is_removal:
                 return ReleaseProblems((usage.refusal(),), usage=usage)
             else:
                 if options.has_compressed_copies:
