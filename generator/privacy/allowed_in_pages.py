@@ -43,7 +43,7 @@ class PageAllowances(NamedTuple):
         if not files:
             return list(leaks)
         # The detectors are slow to import, and most publications have no allowance to examine.
-        from generator.privacy.scan.allowed_values import identifiers_in, not_in_allowed_records
+        from generator.privacy.allowed_values import identifiers_in, not_in_allowed_records
 
         explained: set[tuple[str, str]] = set()
         for (slugs, kind), names in files.items():
