@@ -197,7 +197,7 @@ def test_a_published_table_stays_online_with_a_note_on_its_doubt(tmp_path: Path)
     ("headings", "row", "is_read"),
     [
         ("姓名,耕地地力保护补贴,稻谷补贴,合计金额", "田某甲,550,200,750", False),
-        ("姓名,中央补贴,省级补贴,合计金额", "田某甲,550,200,750", True),
+        ("姓名,耕地地力保护补贴中央资金,耕地地力保护补贴省级资金,合计金额", "田某甲,550,200,750", True),
         ("儿童,监护人姓名,金额", "田某甲,田某乙,750", False),
     ],
 )

@@ -37,7 +37,7 @@ def leave_parts_of_amount(draft: BlockDraft) -> None:
     # A sum that includes a deduction or the household's own share is not what the household received.
     if any(words.search(label.text) for label in parts for words in (DEDUCTED, OTHER_TIME, OWN_COST, PAID)):
         return
-    if not draft.answers.is_published and _are_several_payments(draft, parts):
+    if not draft.answers.is_published and _may_be_several_payments(draft, parts):
         return
     stated = draft.cells.figures(total)
     columns = [draft.cells.figures(label) for label in parts]
@@ -51,16 +51,15 @@ def leave_parts_of_amount(draft: BlockDraft) -> None:
         draft.leave(label, _("The figure of one part only, while the amount is the sum of several"))
 
 
-def _are_several_payments(draft: BlockDraft, parts: Sequence[HeadingLabel]) -> bool:
-    """Return whether any of the columns is still to be paid, or belongs to another period or scheme."""
+def _may_be_several_payments(draft: BlockDraft, parts: Sequence[HeadingLabel]) -> bool:
+    """Return whether a column is still to be paid, or may belong to another period or scheme."""
     if any(PROPOSED.search(label.text) or not may_be_part(draft, label) for label in parts):
         return True
     headings = [folded(label.written) for label in parts]
     schemes = set(map(folded, draft.vocabulary.schema.rows.schemes))
     named = {scheme for scheme in schemes if any(scheme in heading for heading in headings)}
-    if len(named) != 1:
-        return bool(named)
-    # A scheme is the list's own if a title names it, or if every part does.
-    scheme = named.pop()
-    is_titled = any(scheme in folded(title) for title in draft.above)
-    return not is_titled and not all(scheme in heading for heading in headings)
+    if named:
+        return not all(scheme in heading for scheme in named for heading in headings)
+    # Each heading may name a scheme that nobody listed, unless a title says which one the whole table pays.
+    titled = {scheme for scheme in schemes if any(scheme in folded(title) for title in draft.above)}
+    return len(titled) != 1
