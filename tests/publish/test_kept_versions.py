@@ -88,7 +88,7 @@ def test_an_erased_value_does_not_stay_through_a_kept_version(published: Path):
     assert "待更正" in served(published, PAGE)
 
 
-def test_a_list_of_persons_is_never_kept(published: Path):
+def test_a_list_of_persons_without_a_private_repository_is_not_kept(published: Path):
     (path,) = (published / "county/content_private").rglob("*elderly.csv")
     path.write_bytes(path.read_bytes().replace(b".00", b".O0", 1))
 
