@@ -10,6 +10,8 @@ from __future__ import annotations
 
 import copy
 from collections.abc import Callable
+from decimal import Decimal
+from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
@@ -40,9 +42,9 @@ from generator.render.parts.number_text import (
     short_day,
     signed_figure,
 )
+from generator.render.templating.built_in_environment import BuiltInEnvironment
 from generator.render.templating.built_in_templates import FOLDERS
 from generator.render.templating.county_theme import CountyTheme
-from generator.render.templating.direct_calls import DirectCalls
 from generator.render.templating.escaping import escape_html, figure_rows, no_break, small_suffix, small_unit
 from generator.render.templating.page_styles import page_style
 from generator.render.templating.template_cache import TemplateCache
@@ -61,6 +63,7 @@ _MACROS = {
     "adds": "_adds.html.j2",
     "month_parts": "_month.html.j2",
 }
+_NUMBERS = (int, float, Decimal)
 
 
 class _PackageLoader(jinja2.FileSystemLoader):
@@ -97,7 +100,7 @@ class Renderer:
     def __init__(self, theme: Path | CountyTheme) -> None:
         self._theme = theme if isinstance(theme, CountyTheme) else CountyTheme(theme)
         # The package's templates need no sandbox, which costs time on every page.
-        kind: type[jinja2.Environment] = SandboxedTemplates if self._theme.used else DirectCalls
+        kind: type[jinja2.Environment] = SandboxedTemplates if self._theme.used else BuiltInEnvironment
         loader = jinja2.ChoiceLoader([self._theme.loader(), _PackageLoader(FOLDERS)])
         self._environment: jinja2.Environment = kind(
             loader=loader,
@@ -219,7 +222,13 @@ class Renderer:
 def _message(message: str, /, **values: object) -> Markup:
     """Return what Jinja's ``_`` returns. That takes three slow calls, and a village has 5,000 messages."""
     html = _message_html(message)
-    return html % values if "%" in html else html
+    if "%" not in html:
+        return html
+    for name, value in values.items():
+        # A number stays a number for placeholders such as %(count)d.
+        if not isinstance(value, _NUMBERS):
+            values[name] = escape_html(value)
+    return Markup(str(html) % values)  # noqa: S704 (escaped first)
 
 
 @cached_per_language(4_096)
@@ -258,6 +267,7 @@ def followed_by(first: str, second: str) -> Markup:
     return Markup(join_sentences(escape_html(first), escape_html(second)))  # noqa: S704 (escaped first)
 
 
+@lru_cache(maxsize=256)
 def tel_link(phone: str) -> Markup:
     """Return a phone number as the target of a call: digits only."""
     return Markup(f"tel:{dialled_digits(phone)}")  # noqa: S704 (nothing but digits)
