@@ -256,9 +256,27 @@ def test_personal_data_stops_a_pipeline_only_while_a_file_holds_it(pipeline):
         pipeline.deploy(code)
 
 
-def test_a_village_that_is_withheld_is_not_quoted_from_the_cache(pipeline):
+def withhold_village(pipeline) -> None:
     listed = pipeline.work.parent / LIST.replace("content_private", "private/content")
     listed.write_text(listed.read_text("utf-8").replace("150.00,", f"150.00,{MOBILE}"), "utf-8")
+
+
+def test_a_code_host_keeps_its_site_while_a_published_village_is_withheld(pipeline):
+    withhold_village(pipeline)
+    pipeline.check_out()
+
+    assert "--drop qingshi" in pipeline.deploy(1)
+    assert not (pipeline.www / "current").exists()
+
+
+def test_a_village_that_is_withheld_and_dropped_is_not_quoted_from_the_cache(pipeline):
+    withhold_village(pipeline)
+    clone = pipeline.work.with_name("administrator")
+    pipeline.git("clone", "--quiet", str(pipeline.store), str(clone))
+    with pipeline.clock():
+        cunwu("build", "--workers", "1", cwd=clone)
+        dropped = cunwu("publish", "../www", "--drop", "qingshi", "--push", cwd=clone)
+    assert dropped.returncode == 0, dropped.stderr
     pipeline.check_out()
 
     pipeline.must_publish_as_from_nothing()
