@@ -272,6 +272,7 @@ def doubted_rows(resource: Resource, meanings: Container[str]) -> set[int]:
     }
 
 
+@per_village
 def words_set_apart(resource: Resource) -> dict[int, tuple[str, str]]:
     """Return, by row, each custom category that counts as neither income nor expense, and what it maps to."""
     item, table = resource.item, resource.table

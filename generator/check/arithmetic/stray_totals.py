@@ -14,6 +14,7 @@ from generator.check.arithmetic.totals import total_row
 from generator.core.values.entry_mark import is_marked
 from generator.core.values.finding import Finding, Place
 from generator.core.values.item import DisclosureItem
+from generator.core.values.per_village import per_village
 from generator.core.values.resource import Resource
 from generator.core.values.surnames import SURNAMES
 from generator.core.values.table import OF_WHICH, Table
@@ -24,6 +25,7 @@ from generator.read.tables.row_doubts import doubts_among
 _MIN_ROWS = 3
 
 
+@per_village
 def declared_total(item: DisclosureItem) -> tuple[str, str]:
     """Return the column and the label that mark total rows in the item's checks; ("", "") if none do."""
     declared = (total_row(item), *((rule.label, rule.total) for rule in item.rules(CrossTotal)))

@@ -111,9 +111,10 @@ class Obligation(NamedTuple):
     @property
     def hold(self) -> Hold | None:
         """Return why a pipeline keeps the names of the record, a list of persons, offline."""
-        if self.resource is None or self.resource.shows_only_totals:
-            return None
-        return next((line.hold for line in self.lines if line.hold), None)
+        for line in self.lines:
+            if line.hold:
+                return None if self.resource is None or self.resource.shows_only_totals else line.hold
+        return None
 
     @property
     def is_open(self) -> bool:

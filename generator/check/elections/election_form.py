@@ -7,9 +7,11 @@ from generator.check.elections.candidates import Contest
 from generator.check.elections.majorities import Majority
 from generator.check.elections.recalls import Recall
 from generator.core.values.item import DisclosureItem
+from generator.core.values.per_village import per_village
 from generator.subjects.elections.election_file import ElectionForm
 
 
+@per_village
 def form_of(item: DisclosureItem) -> ElectionForm:
     """Return the parts and words that an item's checks name; an empty form unless it counts ballots."""
     ballots = item.check(Ballots)

@@ -76,8 +76,10 @@ def changed_by(village_data: VillageData, document: Resource) -> list[Resource]:
     """Return the records that a public document says it changes."""
     is_public = document.item.is_document and document.path in village_data.tables
     cell = head_cell(document, "changes") if is_public else None
+    if not cell:
+        return []
     changed = []
-    for name in split_cell(cell or ""):
+    for name in split_cell(cell):
         # Each name is an item and a file, such as "notice/2026-03-05.yaml".
         item, _slash, file_name = name.partition("/")
         stem = file_name.partition(".")[0]
@@ -127,9 +129,11 @@ def dated_title(document: Resource) -> str:
 def later_documents(village_data: VillageData, resource: Resource) -> list[Resource]:
     """Return the notices and meetings since a notice, a meeting or a plan, in order."""
     item = resource.item
-    documents = village_data.once(public_documents)
     is_followed = item.name in (NOTICE, MEETING) or (item.is_document and item.entitlement is not None)
-    return documents[bisect_right(documents, day_of(resource), key=day_of) :] if is_followed else []
+    if not is_followed:
+        return []
+    documents = village_data.once(public_documents)
+    return documents[bisect_right(documents, day_of(resource), key=day_of) :]
 
 
 def title_notes(village_data: VillageData, resource: Resource) -> list[str]:

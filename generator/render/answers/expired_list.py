@@ -14,7 +14,6 @@ from generator.check.calendar.obligations import ObligationStatus
 from generator.core.language import _, as_sentence
 from generator.core.values.display_holds import Hold
 from generator.core.values.resource import Resource
-from generator.render.answers.plain_answers import totals_sentence
 from generator.render.data.village_data import VillageData
 from generator.render.guides.whom_to_ask import first_contact
 from generator.render.parts.number_text import day, day_beside
@@ -22,9 +21,8 @@ from generator.render.templating.escaping import escape_html
 
 
 def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str, ...]:
-    """Return the sentences for a list whose names are hidden; () for any other table."""
-    totals = village_data.closed.get(resource.path)
-    if totals is None:
+    """Return why a list's names are hidden, and whom to ask; () for any other table."""
+    if resource.path not in village_data.closed:
         return ()
     obligation = village_data.obligations.get(resource.path)
     if resource.is_recovery:
@@ -55,7 +53,7 @@ def closed_sentences(village_data: VillageData, resource: Resource) -> tuple[str
         reason = as_sentence(_("The display period has ended"))
     else:
         reason = over_sentence(obligation.displayed_from, obligation.display.end)
-    return (totals_sentence(resource, totals), reason, lookup_sentence(village_data))
+    return (reason, lookup_sentence(village_data))
 
 
 def lookup_sentence(village_data: VillageData | None = None) -> str:

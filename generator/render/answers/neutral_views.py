@@ -7,9 +7,11 @@ word, such as 支出 (spending), before a figure, so it gets such figures only f
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
+from generator.core.values.per_village import per_village
+from generator.core.values.period import Period
 from generator.render.answers.answer import Answer
 from generator.render.data.ledger_summary import LedgerSummary
 
@@ -56,3 +58,10 @@ def answer_text(answer: Answer | None) -> AnswerText | None:
 def neutral_items(summaries: Iterable[LedgerSummary]) -> set[str]:
     """Return the names of the items that have unclassified money in one of the ``summaries``."""
     return {summary.resource.item.name for summary in summaries if summary.unclassified}
+
+
+@per_village
+def neutral_periods(summaries: Mapping[str, LedgerSummary]) -> set[tuple[str, Period]]:
+    """Return the item and the period of each ledger that has unclassified money."""
+    resources = (summary.resource for summary in summaries.values() if summary.unclassified)
+    return {(resource.item.name, resource.period) for resource in resources}

@@ -20,8 +20,10 @@ _MOST_NAMED = 2
 
 def sums_by_unit(wording: str, rows: Rows) -> bool:
     """Return whether ``wording`` counts no rows, and sums a column whose unit is given in each row."""
+    if not rows.schema.name_of("measure"):
+        return False
     pieces = [(name, form) for _words, name, form in pieces_of(wording) if name]
-    if not rows.schema.name_of("measure") or any(name == COUNT for name, _form in pieces):
+    if any(name == COUNT for name, _form in pieces):
         return False
     return any(form == "sum" and not rows.schema.field_named(name).unit for name, form in pieces)
 

@@ -11,6 +11,7 @@ from generator.check.cross_checks.meetings import Decided, meetings_of
 from generator.check.cross_checks.things import things_of
 from generator.core.language import _
 from generator.core.values.item import TableSchema
+from generator.core.values.per_village import per_village
 from generator.core.values.resource import Resource
 from generator.core.values.table import Table
 from generator.render.answers.documents import public_books
@@ -31,6 +32,7 @@ class DueColumns(NamedTuple):
     day: str
 
 
+@per_village
 def due_columns(schema: TableSchema) -> DueColumns | None:
     """Return the two columns, if a table has both."""
     due = next((field.name for field in schema.fields if field.name in _DUE and field.type == "date"), None)

@@ -12,6 +12,7 @@ from datetime import date
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.answer_rule import AnswerRule, pieces_of
 from generator.core.values.item import DisclosureItem
+from generator.core.values.per_village import per_village
 from generator.core.values.resource import Publication, RegisterKind, Resource, postings_of
 from generator.read.formats.cells.units import money_factor
 from generator.render.data.village_data import VillageData
@@ -31,6 +32,7 @@ def rule_named(item: DisclosureItem, answer_name: str) -> AnswerRule | None:
     return next((rule for rule in item.answers if rule.name == name), None)
 
 
+@per_village
 def is_running(item: DisclosureItem, rule: AnswerRule | None) -> bool:
     """Return whether a rule says how much money is paid, left or owed so far."""
     if rule is None or item.is_ledger:

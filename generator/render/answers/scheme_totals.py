@@ -8,6 +8,7 @@ from __future__ import annotations
 from hashlib import sha256
 
 from generator.core.language import _, join_list, translate_term
+from generator.core.values.per_village import per_village_and_language
 from generator.core.values.period import Period
 from generator.core.values.resource import Resource
 from generator.core.values.schemes import spelt_name
@@ -52,6 +53,7 @@ def scheme_link(village_data: VillageData, scheme: Scheme) -> ListLink:
     return ListLink(title, scheme_contents(scheme), None, scheme_url(village_data, scheme))
 
 
+@per_village_and_language
 def scheme_contents(scheme: Scheme) -> str:
     """Return what a scheme's page shows."""
     batch = scheme.latest_regular

@@ -8,7 +8,7 @@ expired and only that file remains.
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from typing import NamedTuple
 
@@ -74,11 +74,15 @@ def csv_for_spreadsheets(content: bytes) -> bytes:
 
 def csv_bytes(table: Table) -> bytes:
     """Return a table as CSV: UTF-8, LF, cells as committed."""
-    text = "\n".join((",".join(table.texts), *map(",".join, zip(*table.texts.values(), strict=True)), ""))
+    return csv_of_rows([list(table.texts), *zip(*table.texts.values(), strict=True)])
+
+
+def csv_of_rows(rows: Sequence[Sequence[str]]) -> bytes:
+    """Return a header and its rows as CSV."""
+    text = "\n".join((*map(",".join, rows), ""))
     # No cell needs quoting if the text has no quotes, and only the commas and line ends just inserted.
-    ends = len(table) + 1
-    commas = (len(table) + 1) * (len(table.texts) - 1)
+    commas = len(rows) * (len(rows[0]) - 1)
     is_plain = '"' not in text and "\r" not in text
-    if is_plain and commas and text.count(",") == commas and text.count("\n") == ends:
+    if is_plain and commas and text.count(",") == commas and text.count("\n") == len(rows):
         return text.encode("utf-8")
-    return format_csv([table.texts, *zip(*table.texts.values(), strict=True)]).encode()
+    return format_csv(rows).encode()

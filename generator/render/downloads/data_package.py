@@ -23,7 +23,13 @@ from generator.read.folders.stored_files import COMMITMENT_SUFFIX, format_of
 from generator.read.formats.csv_text import format_csv
 from generator.read.registers.commitment_file import commitment_bytes
 from generator.read.registers.village_words import is_usable, with_words
-from generator.render.data.public_table import UTF8_BOM, csv_bytes, csv_for_spreadsheets, totals_of_closed
+from generator.render.data.public_table import (
+    UTF8_BOM,
+    csv_bytes,
+    csv_for_spreadsheets,
+    csv_of_rows,
+    totals_of_closed,
+)
 from generator.render.data.village_data import VillageData
 from generator.render.downloads.download_sets import DownloadSet, linked_downloads
 from generator.render.downloads.list_totals import totals_csv, totals_schema
@@ -113,7 +119,7 @@ def _csv_in(table: Table, language: str) -> bytes:
     for column in filter(names.renames_cells, table.texts):
         english = {text: names.cell(column, text) for text in set(columns[column])}
         columns[column] = [english[text] for text in columns[column]]
-    return format_csv([names.columns(columns), *zip(*columns.values(), strict=True)]).encode()
+    return csv_of_rows([names.columns(columns), *zip(*columns.values(), strict=True)])
 
 
 def _csv_file(stem: str, content: bytes, download_set: DownloadSet) -> File:

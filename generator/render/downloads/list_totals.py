@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import cache
 from typing import NamedTuple
 
 from generator.core.values.names import Names
@@ -38,7 +39,12 @@ def totals_csv(totals: Totals, names: Names) -> bytes:
 
 def totals_schema(names: Names) -> str:
     """Return the Table Schema of that file as JSON."""
-    columns = _labels(names).header.decode("utf-8-sig").strip().split(",")
+    return _schema_with(_labels(names).header)
+
+
+@cache
+def _schema_with(header: bytes) -> str:
+    columns = header.decode("utf-8-sig").strip().split(",")
     types = ("string", "string", "number")
     fields = [{"name": name, "type": kind} for name, kind in zip(columns, types, strict=True)]
     return schema_text({"fields": fields})

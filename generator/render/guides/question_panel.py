@@ -128,15 +128,15 @@ def _panel(
         sms=sms,
         email=f"mailto:{channels.email}?subject={reference}" if channels.email else "",
         form=channels.form_for(reference),
-        message=_message(village_data, contact[0] if contact else "", title, reference),
+        message=_message(name, contact[0] if contact else "", title, reference),
         replies=replies,
         reply=village_data.once(reply_note),
         said=spoken_title,
     )
 
 
-def _message(village_data: VillageData, office: str, title: str, reference: str) -> str:
+def _message(village: str, office: str, title: str, reference: str) -> str:
     text = _("I would like to ask about “{title}” for {village}. The inquiry number is {reference}.").format(
-        village=place_name(village_data.village), title=title, reference=reference
+        village=village, title=title, reference=reference
     )
     return f"{office}{_(': ')}{text}" if office else text

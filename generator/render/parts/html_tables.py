@@ -22,6 +22,7 @@ from generator.core.language import _, npgettext, translate_term, with_term
 from generator.core.values.book_names import book_name, group_name
 from generator.core.values.item import Field, TableSchema
 from generator.core.values.list_people import HEAD
+from generator.core.values.per_village import per_village
 from generator.core.values.receipt import ROLE
 from generator.core.values.table import Table
 from generator.render.parts.number_text import YUAN, day, has_bare_columns, money_text
@@ -129,6 +130,7 @@ def recipient_heading(table: Table) -> dict[str, str]:
     return {HEAD: _("Recipient")} if table.names_recipients else {}
 
 
+@per_village
 def unfilled_columns(table: Table) -> tuple[str, ...]:
     """Return the optional columns of ``table`` that are empty, and the column of receipts."""
     unfilled = []
@@ -278,10 +280,7 @@ def row_fragments(
 ) -> list[str]:
     """Return the HTML of a table's rows in pieces. The arguments are those of ``rows_html``."""
     columns = [
-        drawn[field.name]
-        if field.name in drawn
-        else format_column(field, table.written_words(field.name), table.texts.get(field.name, ()))
-        for field in form.fields
+        drawn[field.name] if field.name in drawn else table_cells(table, field) for field in form.fields
     ]
     fragments: list[str | Sequence[str]] = list(_row_start_tags(table, total, keys, attributes))
     for opening, column in zip(form.opens, columns, strict=True):
@@ -366,6 +365,19 @@ def places_of(field: Field, values: Sequence[Any] = ()) -> int | None:
 @lru_cache(maxsize=256)
 def _places_in(step: str) -> int:
     return max(0, -int(Decimal(step).as_tuple().exponent))
+
+
+def table_cells(table: Table, field: Field) -> Sequence[str]:
+    """Return ``format_column`` for a column of ``table``."""
+    if field.is_numeric and not field.privacy:
+        return _number_cells(table, field)
+    return format_column(field, table.written_words(field.name), table.texts.get(field.name, ()))
+
+
+# Numbers look the same in every language, on a page and in search.
+@per_village
+def _number_cells(table: Table, field: Field) -> Sequence[str]:
+    return format_column(field, table.column(field.name), table.texts.get(field.name, ()))
 
 
 def format_column(field: Field, values: Sequence[Any], texts: Sequence[str] = ()) -> list[str]:

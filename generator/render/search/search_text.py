@@ -19,7 +19,7 @@ from generator.render.answers.named_persons import lists_persons
 from generator.render.data.ledger_summary import LedgerSummary
 from generator.render.data.lookups.articles import ShownArticle, read_articles
 from generator.render.data.money_sums import MoneySums
-from generator.render.parts.html_tables import format_cell, format_column
+from generator.render.parts.html_tables import format_cell, table_cells
 from generator.render.parts.number_text import day, in_unit, is_implied_by_label
 from generator.render.village.period.article_jumps import is_rule_book
 from generator.render.village.period.row_summaries import figure_cells
@@ -231,7 +231,7 @@ def _cells(
     heading = wording.term(_NEUTRAL.get(field.role, field.name) if is_neutral else field.name)
     if wording is TRANSLATED and is_implied_by_label(field.unit):
         heading += ":"
-        figures = format_column(field, table.column(field.name), texts)
+        figures = table_cells(table, field)
     else:
         figures = _figures(field, table, wording)
     cells = [
@@ -243,14 +243,15 @@ def _cells(
     return cells
 
 
-def _figures(field: Field, table: Table, wording: IndexWording) -> list[str]:
+def _figures(field: Field, table: Table, wording: IndexWording) -> Sequence[str]:
     """Return a column of numbers with their units. A row may state its own unit, as in 3个月 or 80元/工."""
     if table.schema.name_of("measure") and (not field.unit or field.role == "standard"):
         return list(map(unescape, figure_cells(table, field)))
-    numbers = format_column(field, table.column(field.name), table.texts[field.name])
+    numbers = table_cells(table, field)
     if not field.unit:
         return numbers
-    return [number and wording.figure(number, field.unit) for number in numbers]
+    figures = {number: number and wording.figure(number, field.unit) for number in set(numbers)}
+    return [figures[number] for number in numbers]
 
 
 def _needs_heading(field: Field) -> bool:

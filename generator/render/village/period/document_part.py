@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -71,11 +71,12 @@ class DocumentPart:
 
 def document_part(village_data: VillageData, resource: Resource, *, is_public: bool) -> DocumentPart:
     """Return a record's links to other documents, and its content if that ``is_public``."""
+    later = later_documents(village_data, resource)
     part = DocumentPart(
         rules=statute_view(village_data, resource),
         changes=tuple(_change_links(village_data, resource)),
-        later_notices=_later_links(village_data, resource, NOTICE),
-        later_meetings=_later_links(village_data, resource, MEETING),
+        later_notices=_later_links(village_data, later, NOTICE),
+        later_meetings=_later_links(village_data, later, MEETING),
     )
     if is_public:
         part.facts = _header_fields(resource) if resource.item.is_document else ()
@@ -141,9 +142,9 @@ def _change_links(village_data: VillageData, resource: Resource) -> Iterator[Lis
             )
 
 
-def _later_links(village_data: VillageData, resource: Resource, item: str) -> tuple[ListLink, ...]:
-    """Return links to the first later documents of an item, and to its page for the rest."""
-    later = [record for record in later_documents(village_data, resource) if record.item.name == item]
+def _later_links(village_data: VillageData, documents: Sequence[Resource], item: str) -> tuple[ListLink, ...]:
+    """Return links to the first ``documents`` of an item, and to its page for the rest."""
+    later = [record for record in documents if record.item.name == item]
     links = [
         ListLink(resource_title(record), day(record.period.start), None, village_data.resource_url(record))
         for record in later[:_MOST_LATER]

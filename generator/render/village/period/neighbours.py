@@ -37,6 +37,10 @@ def link_to(village_data: VillageData, resource: Resource | None) -> ListLink | 
     """Return a link to a neighbouring record; its note is the month, if the record is a month's."""
     if resource is None:
         return None
+    return village_data.once(_link_to, resource)
+
+
+def _link_to(village_data: VillageData, resource: Resource) -> ListLink:
     month = month_of(resource.period.start) if resource.period.kind == "month" else ""
     is_whole = shows_whole_period(village_data, resource)
     title = resource.period_title if is_whole else distinct_title(village_data, resource)

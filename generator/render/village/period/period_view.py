@@ -14,7 +14,7 @@ from generator.core.language import translate_term
 from generator.core.values.resource import Resource
 from generator.render.answers.answer import Answer
 from generator.render.answers.elections.election_result import ElectionRound
-from generator.render.answers.neutral_views import RecordWithoutSums, neutral_items
+from generator.render.answers.neutral_views import RecordWithoutSums, neutral_periods
 from generator.render.answers.page_answers import card_of
 from generator.render.data.village_data import VillageData
 from generator.render.downloads.data_package import ResourceFiles
@@ -286,9 +286,8 @@ def period_view(
     obligation = village_data.obligations.get(resource.path)
     is_public = village_data.page_table(resource) is not None
     title = resource_title(resource)
-    subtitle = subtitle_of(
-        resource, village_data.summaries.get(resource.path), is_named=title != resource.title
-    )
+    is_named = resource.item.is_document and title != resource.title
+    subtitle = subtitle_of(resource, village_data.summaries.get(resource.path), is_named=is_named)
     if resource.path in village_data.closed:
         subtitle = ""  # The item's question asks for the names, which are no longer shown.
     before, after = neighbours_of(village_data, resource)
@@ -332,9 +331,7 @@ def period_view(
 def record_variables(village_data: VillageData, resource: Resource, view: PeriodView) -> dict[str, object]:
     """Return the variables ``view`` and ``neutral_view`` for the template of a record's page."""
     # The page may show all ledgers of its period.
-    summaries = (summary for summary in village_data.summaries.values() if summary.unclassified)
-    of_period = (summary for summary in summaries if summary.resource.period == resource.period)
-    is_neutral = resource.item.name in neutral_items(of_period)
+    is_neutral = (resource.item.name, resource.period) in neutral_periods(village_data.summaries)
     return {"view": RecordWithoutSums(view) if is_neutral else view, "neutral_view": view}
 
 

@@ -68,7 +68,7 @@ def head_answer(village_data: VillageData, resource: Resource, validity: str) ->
 def head_sentences(village_data: VillageData, resource: Resource) -> tuple[str, ...]:
     answer = page_lead(village_data, resource)
     sentences = (answer.sentence, *answer.details, *answer.remarks) if answer is not None else ()
-    return (*sentences, *closed_sentences(village_data, resource)[1:])
+    return (*sentences, *closed_sentences(village_data, resource))
 
 
 def validity_remark(village_data: VillageData, resource: Resource) -> str:

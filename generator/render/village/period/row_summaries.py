@@ -16,7 +16,7 @@ from generator.render.answers.answer import Answer
 from generator.render.answers.remarks.in_force import standing_of
 from generator.render.answers.running_figures import rule_named
 from generator.render.data.village_data import VillageData
-from generator.render.parts.html_tables import format_column
+from generator.render.parts.html_tables import format_column, table_cells
 from generator.render.parts.number_text import YUAN, close_to_unit, is_implied_by_label, month_day
 from generator.render.templating.escaping import escape_html
 
@@ -26,7 +26,7 @@ MARK = '<span class="chip due" data-mark="{}"></span>'
 
 def figure_cells(table: Table, field: Field) -> list[str]:
     """Return a column of numbers as HTML, each with the column's unit or else its row's: 130分, 3个月."""
-    cells = format_column(field, table.column(field.name), table.texts.get(field.name, ()))
+    cells = table_cells(table, field)
     measures = table.texts.get(table.schema.name_of("measure") or "") or [""] * len(table)
     is_entry = table.schema.rows.accounts is not None and field.role in ("income", "expense")
     rows = list(zip(cells, measures, strict=False))
@@ -75,7 +75,8 @@ def summary_cells(
         if field.name in rule.named("facts") and is_implied_by_label(field.unit):
             columns.setdefault(field.name, format_column(field, table.column(field.name)))
         elif field.is_numeric:
-            columns.setdefault(field.name, figure_cells(table, field))
+            if field.name not in columns:
+                columns[field.name] = figure_cells(table, field)
         elif is_day and {value.year for value in values if value} == {resource.period.end.year}:
             columns[field.name] = list(map(month_day, values))
         elif field.name == title or field.name in rule.named("state"):

@@ -225,7 +225,10 @@ def category_keys(ranked: Sequence[str], most: int) -> dict[str, str]:
     """
     groups = [[name] for name in ranked[: most - 1]]
     groups.append(sorted(ranked[most - 1 :]))
-    return {name: sha256("\n".join(group).encode()).hexdigest()[:6] for group in groups for name in group}
+    keys: dict[str, str] = {}
+    for group in groups:
+        keys |= dict.fromkeys(group, sha256("\n".join(group).encode()).hexdigest()[:6])
+    return keys
 
 
 def category_name(category: str) -> str:
