@@ -39,6 +39,14 @@ def test_a_custom_template_follows_the_language_of_its_page(
         assert renderer.content("own.html.j2", "", cell="Home") == english
 
 
+def test_the_values_of_a_message_are_escaped_unless_they_are_html(tmp_path: Path):
+    message = "<p>%(name)s%(end)s %(count)02d%%</p>"
+    source = '{{ _("' + message + '", name=cell, end="<br>" | safe, count=7) }}'
+    (tmp_path / "own.html.j2").write_text(source, "utf-8")
+
+    assert Renderer(tmp_path).content("own.html.j2", "", cell="<Li>") == "<p>&lt;Li&gt;<br> 07%</p>"
+
+
 def test_english_text_in_a_template_without_the_declaration_stays_as_written(tmp_path: Path):
     (tmp_path / "own.html.j2").write_text('{{ _("Home") }}', "utf-8")
 
