@@ -22,7 +22,6 @@ from generator.read.formats.text_encodings import (
     Decoded,
     likeliest_encodings,
     read_as,
-    rival_readings,
 )
 
 _MARKS = {codecs.BOM_UTF8: UTF_8, codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
@@ -45,8 +44,6 @@ def readings(content: bytes) -> tuple[Decoded, ...]:
         # The library alone also takes some English tables in Big5 for GB18030, which every county accepts.
         if len(possible) == 1 and published_reading(content) not in (None, *possible):
             possible += earlier_readings(content)
-        if len(possible) == 1:
-            possible += rival_readings(content, possible[0])
     return tuple(map(_without_long_tail, dict.fromkeys(possible)))
 
 

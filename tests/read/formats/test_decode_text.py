@@ -126,18 +126,6 @@ def test_a_line_of_utf8_in_another_file_is_a_garbled_cell_and_guards_see_its_tex
     assert any(pasted in searched for searched in searchable_texts(content))
 
 
-@pytest.mark.parametrize(
-    ("descriptions", "encoding"),
-    [
-        (("水路の修理", "電気代", "コピー用紙", "お祭り", "道路工事"), "cp932"),
-        (("Café supplies", "Children’s day", "Müller pump", "Décor", "Crèche toys"), "mac_roman"),
-    ],
-)
-def test_a_ledger_in_an_unsupported_encoding_is_refused(descriptions, encoding):
-    for text in ledgers(ENGLISH_HEADER, descriptions):
-        assert len(readings(text.encode(encoding))) != 1
-
-
 def test_a_tie_is_reported_with_its_line_and_encodings():
     line, why = encoding_doubt(row("Children’s day").encode("gbk"))
 
