@@ -24,7 +24,12 @@ if TYPE_CHECKING:
 
     from tests.support.clusters import Cluster
 
-pytest_plugins = ["tests.support.reading", "tests.support.states", "tests.support.tiers"]
+pytest_plugins = [
+    "tests.support.collection",
+    "tests.support.reading",
+    "tests.support.states",
+    "tests.support.tiers",
+]
 
 _MEMORY = Path("/dev/shm")
 # What two workers ever hold at once, with as much again to spare.
@@ -83,6 +88,7 @@ os.environ["LC_MESSAGES"] = "C"
 load_profiles()
 
 # Collecting the tests makes millions of objects that live to the end of the run.
+gc.disable()
 gc.set_threshold(50_000)
 # A forked worker begins with a collection, which would walk, and so copy, all that earlier tests have left.
 os.register_at_fork(after_in_child=gc.freeze)
@@ -91,6 +97,7 @@ os.register_at_fork(after_in_child=gc.freeze)
 def pytest_collection_finish() -> None:
     """Keep modules and tests out of every later garbage collection."""
     gc.freeze()
+    gc.enable()
 
 
 def pytest_sessionfinish() -> None:

@@ -20,6 +20,8 @@ FIRST, SYSTEM, BOTH = "first", "system", "both"
 # Every test in these folders needs system tools. Their modules import the browser or the picture reader, so
 # the first tier does not even collect them.
 _SYSTEM_FOLDERS = ("whole/browser", "ocr", "whole/pipelines")
+# Nor does it collect a file with this line. A third of the test files have it, and importing them is slow.
+_ALL_SLOW = b"\npytestmark = pytest.mark.slow\n"
 _PROGRAMS = ("git", "sh")
 
 _is_guarding = False
@@ -64,7 +66,10 @@ def pytest_report_header(config: pytest.Config) -> str:
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    return True if config.option.tier == FIRST and _is_in_system_folder(collection_path) else None
+    if config.option.tier != FIRST:
+        return None
+    is_slow = collection_path.match("test_*.py") and _ALL_SLOW in collection_path.read_bytes()
+    return True if is_slow or _is_in_system_folder(collection_path) else None
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Function]) -> None:
