@@ -6,7 +6,6 @@ import json
 from itertools import product
 from pathlib import Path
 
-from generator.privacy.detectors.prefilter import may_block
 from generator.privacy.scan.scan_folder import scan_entries, scan_output, scan_path
 
 MOBILE = "13912345670"
@@ -18,7 +17,7 @@ def leak_places(
     folder.mkdir(exist_ok=True)
     for name, text in files.items():
         (folder / name).write_text(text, encoding="utf-8")
-    leaks = scan_output(folder, offices=frozenset(offices), prefilter=may_block)
+    leaks = scan_output(folder, offices=frozenset(offices), only_errors=True)
     return [(leak.file, leak.line) for leak in leaks]
 
 
@@ -88,7 +87,7 @@ def test_the_site_scan_agrees_with_the_plain_scan_on_repeated_text(tmp_path: Pat
     plain = list(scan_path(tmp_path))
 
     assert {leak.file.rpartition(".")[2] for leak in plain} == {"json", "html"}
-    assert [scan_output(tmp_path), scan_output(tmp_path, prefilter=may_block)] == [plain, plain]
+    assert [scan_output(tmp_path), scan_output(tmp_path, only_errors=True)] == [plain, plain]
 
 
 def test_attributes_and_the_text_around_them_are_each_judged_at_their_own_line(tmp_path: Path):
@@ -132,3 +131,36 @@ def test_an_attribute_with_a_leak_is_reported_on_every_page_that_repeats_it(tmp_
     }
 
     assert leak_places(tmp_path, pages) == [("b.html", 33), ("c.html", 32), ("c.html", 33)]
+
+
+def test_a_page_that_differs_from_a_clean_one_only_in_its_digits_is_judged_anew(tmp_path: Path):
+    pages = {"a.html": table("备注", "00000000000"), "b.html": table("备注", MOBILE)}
+
+    assert leak_places(tmp_path, pages) == [("b.html", 32)]
+
+
+def test_digits_written_as_references_are_found_after_other_references_of_their_shape(tmp_path: Path):
+    pages = {
+        "a.html": table("备注", "&#39;" * len(MOBILE)),
+        "b.html": table("备注", "".join(f"&#{ord(digit)};" for digit in MOBILE)),
+    }
+
+    assert leak_places(tmp_path, pages) == [("b.html", 32)]
+
+
+def test_a_number_split_by_tags_is_found_although_each_part_was_harmless_before(tmp_path: Path):
+    first, second, third = (f"<b>{group}</b>" for group in (MOBILE[:3], MOBILE[3:7], MOBILE[7:]))
+    pages = {
+        "a.html": table("备注", f"{first}甲", f"<b>甲</b>{second}", f"<b>甲</b>{third}"),
+        "b.html": table("备注", first + second + third),
+        "c.html": table("备注", f"{first}\n{MOBILE[3:7]}\n{third}", "电话"),
+    }
+
+    assert leak_places(tmp_path, pages) == [("b.html", 32), ("c.html", 32)]
+
+
+def test_a_label_in_one_line_of_a_row_applies_to_the_cells_in_its_other_lines(tmp_path: Path):
+    cells = "".join(f"<td>{text}</td>\n" for text in (f"电话 {MOBILE[:3]}", MOBILE[3:7], MOBILE[7:]))
+    page = "\n" * 30 + f"<table>\n<tr>\n{cells}</tr>\n</table>\n"
+
+    assert leak_places(tmp_path, {"a.html": page}) == [("a.html", 33), ("a.html", 34), ("a.html", 35)]

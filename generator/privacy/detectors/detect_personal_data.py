@@ -23,7 +23,7 @@ from generator.privacy.detectors.check_digits import (
     is_old_citizen_id,
 )
 from generator.privacy.detectors.contact_details import office_key
-from generator.privacy.detectors.digit_runs import CELL, FAR, WIDE
+from generator.privacy.detectors.digit_runs import CELL, FAR, WEAK, WIDE
 from generator.privacy.detectors.false_positives import is_part_of_date_or_amount, without_codes
 from generator.privacy.detectors.id_documents import paper_hits, plate_hits
 from generator.privacy.detectors.identity_numbers import Numbers, claim_identity, identity_kind
@@ -38,14 +38,15 @@ from generator.privacy.detectors.prefilter import may_match
 from generator.privacy.detectors.telephones import claim_landline, claim_mobile
 from generator.privacy.leaks import ACCOUNT, CONTACT, DETAIL_KINDS, NAMED_KINDS, Match, error
 
-__all__ = ["MaskStyles", "Match", "detect", "detect_row", "office_lines"]
+__all__ = ["MaskStyles", "Match", "detect", "detect_row", "has_error", "office_lines"]
 
-_NUMBER_DETECTORS: tuple[Callable[[Numbers, int], bool], ...] = (
-    claim_identity,
-    claim_card,
-    claim_mobile,
-    claim_landline,
-    claim_account,
+# Each detector, with the fewest digits of its numbers and the widest gap between them.
+_NUMBER_DETECTORS: tuple[tuple[Callable[[Numbers, int], bool], int, int], ...] = (
+    (claim_identity, 14, WIDE),
+    (claim_card, 16, WEAK),
+    (claim_mobile, 11, WIDE),
+    (claim_landline, 7, WEAK),
+    (claim_account, 6, WEAK),
 )
 _PERSONAL_LABELS = frozenset(
     {NumberLabel.ID, NumberLabel.SOCIAL, NumberLabel.ACCOUNT, NumberLabel.PASSPORT, NumberLabel.PHONE}
@@ -123,28 +124,43 @@ def detect_row(
     searched only for text to mask, as if they were further cells: a title about an illness makes a name in
     the row personal. A number that is split over cells is a hit in each of those cells.
     """
-    row = CELL.join(text for _, text in cells)
-    is_sensitive = any(_is_sensitive_by_heading(heading, text) for heading, text in cells)
     masking_hits = possible_hits([*cells, *beside], offices)
-    if not is_sensitive and not may_match(row):
-        return masking_hits
-    has_person = any(is_person_heading(heading) and is_person(text) for heading, text in cells)
     # Where the masking detectors have found a person, the other detectors need not report that person again.
     named_cells = {index for index, hit in masking_hits if hit.kind not in _VALUE_KINDS}
+    row_hits = [
+        (index, hit)
+        for index, hit in _other_hits(cells, offices)
+        if index not in named_cells or hit.kind not in NAMED_KINDS
+    ]
+    if not row_hits:
+        return masking_hits
+    row_hits += _without_refused_values(masking_hits, row_hits)
+    return sorted(row_hits, key=lambda pair: (pair[0], pair[1].start))
+
+
+def has_error(cells: Cells) -> bool:
+    """Return whether :func:`detect_row` finds an error in a row. Text that can be masked is never one."""
+    return any(hit.is_error for _index, hit in _other_hits(cells, frozenset()))
+
+
+def _other_hits(cells: Cells, offices: frozenset[str]) -> list[tuple[int, Match]]:
+    """Return the hits in a row of all detectors but those of ``masking``."""
+    row = CELL.join(text for _, text in cells)
+    is_sensitive = any(_is_sensitive_by_heading(heading, text) for heading, text in cells)
+    if not is_sensitive and not may_match(row):
+        return []
+    has_person = any(is_person_heading(heading) and is_person(text) for heading, text in cells)
     row_hits: list[tuple[int, Match]] = []
     for index, (heading, text) in enumerate(cells):
         if (has_person and text) or _needs_detectors(heading, text):
             hits = _detect(text, heading, offices, has_person=has_person or is_person_heading(heading))
-            row_hits += [
-                (index, hit) for hit in hits if index not in named_cells or hit.kind not in NAMED_KINDS
-            ]
+            row_hits += [(index, hit) for hit in hits]
     cells_with_error = {index for index, hit in row_hits if hit.is_error}
     if len(cells) > 1:
         row_hits += [
             (index, hit) for index, hit in _split_hits(cells, offices) if index not in cells_with_error
         ]
-    row_hits += _without_refused_values(masking_hits, row_hits)
-    return sorted(row_hits, key=lambda pair: (pair[0], pair[1].start))
+    return row_hits
 
 
 def _without_refused_values(
@@ -194,8 +210,8 @@ def _all_hits(
     normalised: str, heading: str, label: NumberLabel, offices: frozenset[str], *, has_person: bool
 ) -> Iterator[Match]:
     numbers = Numbers.of(normalised, label, offices)
-    for claim in _NUMBER_DETECTORS:
-        numbers.claim(claim)
+    for claim, fewest, widest in _NUMBER_DETECTORS:
+        numbers.claim(claim, numbers.joined.starts_of(fewest, widest))
     yield from numbers.hits
     yield from paper_hits(normalised, label)  # passports and other identity documents
     yield from plate_hits(normalised)

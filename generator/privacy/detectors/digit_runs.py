@@ -21,6 +21,8 @@ NEAR = 0
 WEAK = 1
 WIDE = 2
 FAR = 3
+# For each gap, a table that maps the wider gaps to 1 and the others to 0.
+_BREAKS = [bytes(gap > widest for gap in range(256)) for widest in range(FAR)]
 _MAX_GAP = 12
 # Digits, or an X that may be the check digit of an identity number: after 17 digits, or on its own.
 _RUN = re.compile(r"[0-9]+|(?<=[0-9]{17})[X×](?![X×*])|(?<![A-Z×*])[X×](?![0-9A-Z×*])")
@@ -50,6 +52,11 @@ class JoinedDigits(NamedTuple):
         if position + length > len(self.digits):
             return FAR
         return max(self.gaps[position + 1 : position + length], default=NEAR)
+
+    def starts_of(self, length: int, widest: int) -> list[int]:
+        """Return the runs' positions from which ``length`` digits follow with no gap above ``widest``."""
+        breaks = self.gaps.translate(_BREAKS[widest])
+        return [start for start in self.starts if 1 not in breaks[start + 1 : start + length]]
 
     def is_edge(self, position: int) -> bool:
         """Return whether a run begins or the digits end at ``position``."""

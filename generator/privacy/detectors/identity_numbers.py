@@ -8,7 +8,7 @@ NEAR, WEAK, WIDE and FAR.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from itertools import pairwise
 
@@ -44,15 +44,15 @@ class Numbers:
     joined: JoinedDigits
     heading: NumberLabel  # the label of the column
     offices: frozenset[str]  # the public phone numbers
-    labels: list[NumberLabel]  # the label before each run of digits
     taken: bytearray  # 1 for each claimed digit
     hits: list[Match] = field(default_factory=list)
+    labels: dict[int, NumberLabel] = field(default_factory=dict)  # the labels found so far, by index of run
 
     @classmethod
     def of(cls, text: str, heading: NumberLabel, offices: frozenset[str]) -> Numbers:
         """Return the numbers of a normalised ``text``; no digit is claimed yet."""
         joined = join_digits(text)
-        return cls(joined, heading, offices, _labels(joined), bytearray(len(joined.digits) + 1))
+        return cls(joined, heading, offices, bytearray(len(joined.digits) + 1))
 
     @property
     def text(self) -> str:
@@ -79,8 +79,22 @@ class Numbers:
         return len(between) == 1 or not is_part_of_date_or_amount(self.text, runs)
 
     def near(self, position: int) -> NumberLabel:
-        """Return the label in the words before the run at ``position``."""
-        return self.labels[self.joined.run_index(position)]
+        """Return the label in the words before the run at ``position``, or before the list that it is in."""
+        index = self.joined.run_index(position)
+        label = NumberLabel.NONE
+        for earlier in range(index, -1, -1):
+            if earlier in self.labels:
+                label = self.labels[earlier]
+                break
+            label = label_before(self.text, self.joined.runs[earlier].start)
+            if label is not NumberLabel.NONE or not self._continues_list(earlier):
+                break
+        self.labels[index] = label
+        return label
+
+    def _continues_list(self, index: int) -> bool:
+        runs = self.joined.runs
+        return index > 0 and bool(_LIST_MARKS.fullmatch(self.text, runs[index - 1].end, runs[index].start))
 
     def label(self, position: int) -> NumberLabel:
         """Return the label before the run at ``position``, or else the label of its column."""
@@ -102,28 +116,12 @@ class Numbers:
         self.hits.append(error(kind, *self.joined.span(position, length)))
         return True
 
-    def claim(self, claim: Callable[[Numbers, int], bool]) -> None:
-        """Call the detector ``claim`` on every run of digits that is still unclaimed."""
+    def claim(self, claim: Callable[[Numbers, int], bool], positions: Iterable[int]) -> None:
+        """Call the detector ``claim`` on each run at ``positions`` that is still unclaimed."""
         digits = self.joined.digits
-        for position in self.joined.starts:
+        for position in positions:
             if not self.taken[position] and digits[position] != "X":
                 claim(self, position)
-
-
-def _labels(joined: JoinedDigits) -> list[NumberLabel]:
-    labels: list[NumberLabel] = []
-    end = 0
-    for run in joined.runs:
-        preceding_label = label_before(joined.text, run.start)
-        if (
-            preceding_label is NumberLabel.NONE
-            and labels
-            and _LIST_MARKS.fullmatch(joined.text, end, min(run.start, end + 4))
-        ):
-            preceding_label = labels[-1] if run.start - end <= 4 else preceding_label
-        labels.append(preceding_label)
-        end = run.end
-    return labels
 
 
 def claim_identity(numbers: Numbers, position: int) -> bool:
@@ -200,7 +198,7 @@ def _claim_old(numbers: Numbers, position: int) -> bool:
 
 def _claim_labelled(numbers: Numbers, position: int) -> bool:
     """Claim what its label calls an identity number although its check digit or its day is wrong."""
-    if numbers.label(position) is not NumberLabel.ID:
+    if numbers.joined.gap_within(position, 14) > WEAK or numbers.label(position) is not NumberLabel.ID:
         return False
     for size in (18, 15):
         if numbers.gap(position, size) <= WEAK and numbers.joined.shape(position, size)[0] >= 4:

@@ -29,17 +29,20 @@ _WORDS = _LABELS + (
 )
 # Markup is full of Latin letters: as branches of the pattern these words would slow it to a quarter.
 _LATIN = tuple(word for word in _WORDS.split() if word.isascii())
+# The start of a licence plate. A branch for each character keeps the search as fast as that for the words.
+_PLATES = "|".join(f"{province} ?[A-Za-z]" for province in PLATE_PROVINCES)
 _WORD = lazy_regex(
     "|".join(
         (
             by_rare_char([word for word in _WORDS.split() if word not in _LATIN]),
             "岁(?![以及至到~-])",
+            _PLATES,
         )
     )
 )
 # × may mask a digit, except between a unit and a number, as in 元×3. A dash may part stars from their digits.
 _MASKS = r"×(?!(?<=[一-鿿]×)\d)|\*(?:\W\d|(?<=\d\W\*))"
-_LABEL_OR_MASK = lazy_regex(f"{by_rare_char(_LABELS.split())}|{_MASKS}")
+_LABEL_OR_MASK = lazy_regex(f"{by_rare_char(_LABELS.split())}|{_MASKS}|{_PLATES}")
 # Digits and symbols of other scripts, by first UTF-8 byte; a script that no clerk uses matches as a whole.
 # Bytes are given as numbers, which Python looks for ten times as fast.
 _RARE_LEAD_BYTES = (0xCD, 0xCE, 0xCF, 0xD0, 0xD1, 0xD9, 0xDB, 0xE0, 0xE1, 0xF0)
@@ -60,15 +63,11 @@ _ODD_BYTES = (
     (0xC2, re.compile(rb"\xc2[\xad\xb2\xb3\xb9]")),
     (0xE3, re.compile(rb"\xe3\x83\xbb")),
 )
-_PLATE = lazy_regex(f"[{PLATE_PROVINCES}] ?[A-Za-z]")
-_LETTERS = bytes(range(65, 91)) + bytes(range(97, 123))
 
 
 def _byte_class_table(unchanged: bytes) -> bytes:
-    """Return a table that maps each byte outside ``unchanged`` to its class: digits to 0, letters to A."""
-    table = bytearray(b"~" * 128 + b"H" * 128)
-    for code in _LETTERS:
-        table[code] = ord("A")
+    """Return a table that maps each byte outside ``unchanged`` to its class, such as 0 for a digit."""
+    table = bytearray(b"~" * 256)
     table[48:58] = b"0" * 10
     for code in b"xX":
         table[code] = ord("X")
@@ -93,7 +92,7 @@ _LONG_RUN = re.compile(rb"000000(?!0{0,3}\.)")
 _SPLIT_NUMBERS = (b"000-0000", b"000,0000,0000")
 _STAR_MASKS = (b"0**", b"**0", b"0*0")
 _X_MASKS = (b"0XX", b"XX0")
-_STAR, _LETTER, _LETTER_X = b"*AX"
+_STAR, _LETTER_X = b"*X"
 
 
 def may_match(text: str) -> bool:
@@ -108,7 +107,7 @@ def may_block(text: str) -> bool:
 
 def _may_hold_number(text: str) -> bool:
     raw = text.encode("utf-8", "surrogatepass")
-    return _has_latin_word(text) or (not text.isascii() and _has_odd_chars(raw)) or _has_number(text, raw)
+    return _has_latin_word(text) or (not text.isascii() and _has_odd_chars(raw)) or _has_number(raw)
 
 
 def _has_latin_word(text: str) -> bool:
@@ -122,24 +121,18 @@ def _has_odd_chars(raw: bytes) -> bool:
     return any(first in raw and odd.search(raw) for first, odd in _ODD_BYTES)
 
 
-def _has_number(text: str, raw: bytes) -> bool:
+def _has_number(raw: bytes) -> bool:
     written = raw.translate(_AS_WRITTEN, _QUOTES)
     if b"000000" in written and _LONG_RUN.search(written):
         return True
-    if any(cells in written for cells in _SPLIT_NUMBERS):
+    if any(map(written.__contains__, _SPLIT_NUMBERS)):
         return True
     if b"0000000000" in raw.translate(_WITHOUT_SEPARATORS, _SEPARATORS):
         return True
     if _STAR in written and any(stars in written for stars in _STAR_MASKS):
         return True
-    # Most tables hold no Latin letter, and searching for one byte is much faster than searching for two.
-    has_letter = _LETTER in written
-    has_x = _LETTER_X in written
-    if has_x and any(x_mask in written for x_mask in _X_MASKS):
-        return True
-    # H stands for a byte that is not ASCII. A plate begins with a Chinese character and a letter.
-    may_be_plate = (has_letter and b"HA" in written) or (has_x and b"HX" in written)
-    return may_be_plate and _PLATE.search(text) is not None
+    # Searching for one byte is much faster than searching for three.
+    return _LETTER_X in written and any(x_mask in written for x_mask in _X_MASKS)
 
 
 def is_suspicious(text: str) -> bool:

@@ -17,13 +17,8 @@ from generator.privacy.detectors.masking import may_need_mask
 from generator.privacy.detectors.prefilter import is_suspicious, may_match
 from generator.privacy.detectors.row_prefilter import may_mask_table
 from generator.privacy.extractors.clean_text_cache import CleanTextCache
-from generator.privacy.extractors.html_text import hides_numbers, read_markup
-from generator.privacy.extractors.json_text import (
-    hides_letters,
-    read_json,
-    unescaped,
-    without_repeats,
-)
+from generator.privacy.extractors.html_text import read_markup
+from generator.privacy.extractors.json_text import read_json, unescaped, without_repeats
 from generator.privacy.extractors.markdown_text import read_as_shown, read_markdown
 from generator.privacy.extractors.titles import has_telling_name, name_title, with_titles
 from generator.privacy.extractors.wrapped_text import read_wrapped, wrapped_paragraphs
@@ -260,11 +255,6 @@ def _is_pdf(content: bytes) -> bool:
 
 def _suffix(name: str) -> str:
     return name.removesuffix(AFTER).rpartition(".")[2].lower() if "." in name else ""
-
-
-def may_hold_personal_data(text: str, prefilter: Callable[[str], bool] = may_match) -> bool:
-    """Return whether a text may hold more than masked names, even split by tags or written as escapes."""
-    return prefilter(text) or hides_numbers(text) or hides_letters(text)
 
 
 def is_image(content: bytes) -> bool:

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import lru_cache
 from html import unescape
+from operator import itemgetter
 from typing import NamedTuple
 
 from generator.core.system.lazy_regex import lazy_regex
@@ -37,7 +38,12 @@ _DIGIT_REFERENCE = lazy_regex(r"&#0*(?:x0*3\d|4[89]|5[0-7]|x0*ff1\d|6530[0-5]|65
 
 def hides_numbers(text: str) -> bool:
     """Return whether tags or character references may hide a number in ``text``."""
-    return _SPLIT.search(text) is not None or ("&#" in text and _DIGIT_REFERENCE.search(text) is not None)
+    return _SPLIT.search(text) is not None or has_digit_references(text)
+
+
+def has_digit_references(text: str) -> bool:
+    """Return whether a digit in ``text`` is written as a character reference."""
+    return "&" in text and _DIGIT_REFERENCE.search(text) is not None
 
 
 def read_markup(text: str) -> Iterator[Extracted]:
@@ -46,10 +52,16 @@ def read_markup(text: str) -> Iterator[Extracted]:
 
 
 class _Tag(NamedTuple):
-    """A tag's name without its prefix, and the texts in it that may be personal: text, offset and place."""
+    """A tag's name without its prefix, and the texts in it that may be personal: text, offset and place.
+
+    ``open_quote`` is a quotation mark that the tag leaves open; ``raw_text`` names the script or style
+    element that it begins.
+    """
 
     name: str
     is_end: bool
+    open_quote: str
+    raw_text: str
     texts: tuple[tuple[str, int, str], ...]
 
 
@@ -67,7 +79,9 @@ def _read_tag(inside: str) -> _Tag:
         rest = _ATTRIBUTE.sub(" ", inside)
     if _DIGITS.search(rest):
         texts.append((rest, 0, "tag"))
-    return _Tag(name.rpartition(":")[2], inside.startswith("/"), tuple(texts))
+    open_quote = next((quote for quote in "\"'" if inside.count(quote) % 2), "")
+    raw_text = next(filter(inside.lower().startswith, _RAW_TEXT_TAGS), "")
+    return _Tag(name.rpartition(":")[2], inside.startswith("/"), open_quote, raw_text, tuple(texts))
 
 
 # Pages repeat the same few hundred tags.
@@ -100,7 +114,6 @@ class _MarkupReader:
         text = self._text
         position = 0
         end = len(self._text)
-        missing_from: dict[str, int] = {}
         while position < end:
             opening = text.find("<", position)
             if opening < 0:
@@ -109,56 +122,46 @@ class _MarkupReader:
                 self._add(text[position:opening], position)
             if opening == end:
                 break
-            if text.startswith("<!--", opening):
-                position = self._end_of("-->", opening + 4, missing_from)
+            first = text[opening + 1 : opening + 2]
+            if first == "!" and text.startswith("<!--", opening):
+                position = self._end_of("-->", opening + 4)
                 yield self._piece(text[opening + 4 : position].removesuffix("-->"), opening + 4, "comment")
-            elif text.startswith("<![CDATA[", opening):
-                position = self._end_of("]]>", opening + 9, missing_from)
+            elif first == "!" and text.startswith("<![CDATA[", opening):
+                position = self._end_of("]]>", opening + 9)
                 self._add(text[opening + 9 : position].removesuffix("]]>"), opening + 9, is_plain=True)
-            elif text[opening + 1 : opening + 2] in "/!?" or text[opening + 1 : opening + 2].isalpha():
-                position = self._tag_end(opening, missing_from)
-                yield from self._tag(opening, position)
-                position = self._after_raw_text(opening, position, missing_from)
+            elif first in "/!?" or first.isalpha():
+                tag, position = self._tag_at(opening)
+                yield from self._enter(tag, opening)
+                if tag.raw_text:
+                    position = self._after_raw_text(tag.raw_text, position)
             else:
                 self._add("<", opening)
                 position = opening + 1
         yield from self._flush()
         yield from self._close_row()
 
-    def _tag_end(self, opening: int, missing_from: dict[str, int]) -> int:
-        """Return where the tag ends: at the first closing bracket that is not inside quotation marks."""
-        closing = self._end_of(">", opening, missing_from)
-        quoted = self._text[opening:closing]
-        for quote in "\"'":
-            if quoted.count(quote) % 2:
-                after = self._end_of(quote, closing, missing_from)
-                return self._end_of(">", after, missing_from)
-        return closing
-
-    def _after_raw_text(self, opening: int, position: int, missing_from: dict[str, int]) -> int:
-        """Add the content of a script or style element as plain text; return where markup resumes."""
-        if self._text[opening + 1 : opening + 2] in "sS":
-            for name in _RAW_TEXT_TAGS:
-                if self._text[opening + 1 : opening + 1 + len(name)].lower() == name:
-                    closing = self._end_of(f"</{name}", position, missing_from)
-                    inner = self._text[position:closing]
-                    self._add(inner.removesuffix(f"</{name}"), position, is_plain=True)
-                    return closing if closing == len(self._text) else closing - len(name) - 2
-        return position
-
-    def _end_of(self, terminator: str, position: int, missing_from: dict[str, int]) -> int:
-        """Return the offset after the next ``terminator``; failures are cached, to keep the time linear."""
-        if missing_from.get(terminator, len(self._text)) <= position:
-            return len(self._text)
-        start = self._text.find(terminator, position)
-        if start < 0:
-            missing_from[terminator] = position
-            return len(self._text)
-        return start + len(terminator)
-
-    def _tag(self, opening: int, closing: int) -> Iterator[Extracted]:
+    def _tag_at(self, opening: int) -> tuple[_Tag, int]:
+        """Return a tag and its end: the first closing bracket that is not inside quotation marks."""
+        closing = self._end_of(">", opening)
         inside = self._text[opening + 1 : closing].removesuffix(">")
         tag = _read_short_tag(inside) if len(inside) <= _SHORT_TAG else _read_tag(inside)
+        if tag.open_quote:
+            closing = self._end_of(">", self._end_of(tag.open_quote, closing))
+            tag = _read_tag(self._text[opening + 1 : closing].removesuffix(">"))
+        return tag, closing
+
+    def _after_raw_text(self, name: str, position: int) -> int:
+        """Add the content of a script or style element as plain text; return where markup resumes."""
+        closing = self._end_of(f"</{name}", position)
+        self._add(self._text[position:closing].removesuffix(f"</{name}"), position, is_plain=True)
+        return closing if closing == len(self._text) else closing - len(name) - 2
+
+    def _end_of(self, terminator: str, position: int) -> int:
+        """Return the offset after the next ``terminator``. Without one the reading ends, so it is linear."""
+        start = self._text.find(terminator, position)
+        return len(self._text) if start < 0 else start + len(terminator)
+
+    def _enter(self, tag: _Tag, opening: int) -> Iterator[Extracted]:
         if tag.name == "small" and self._text_chunks:
             # A <small> note follows a title. Its first digits must not be joined to the title's last number.
             self._add(" ", opening)
@@ -198,13 +201,11 @@ class _MarkupReader:
     def _add(self, text: str, offset: int, *, is_plain: bool = False) -> None:
         if not self._text_chunks and text.isspace():
             return
-        position = 0
-        for line in text.split("\n"):
-            self._starts.append((self._length, self._line(offset + position)))
+        for number, line in enumerate(text.split("\n"), self._line(offset)):
+            self._starts.append((self._length, number))
             decoded = (line if is_plain or "&" not in line else unescape(line)) + "\n"
             self._text_chunks.append(decoded)
             self._length += len(decoded)
-            position += len(line) + 1
         # The last line continues after the next tag.
         self._text_chunks[-1] = self._text_chunks[-1][:-1]
         self._length -= 1
@@ -219,9 +220,9 @@ class _MarkupReader:
         self._length = 0
         if not text or text.isspace():
             return
-        indent = len(text) - len(text.lstrip())
-        starts = [(max(0, offset - indent), line) for offset, line in starts]
-        first = starts[bisect_right([offset for offset, _line in starts], 0) - 1][1]
+        if indent := len(text) - len(text.lstrip()):
+            starts = [(max(0, offset - indent), line) for offset, line in starts]
+        first = starts[bisect_right(starts, 0, key=itemgetter(0)) - 1][1]
         table = self._tables[-1] if self._tables else None
         column = None
         if table is not None and table.column >= 0:

@@ -9,16 +9,17 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
 from generator.core.config.catalogue.forbidden_columns import is_person_heading
 from generator.core.values.finding import Severity
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import PURGES
-from generator.privacy.detectors.detect_personal_data import MaskStyles, detect
+from generator.privacy.detectors.detect_personal_data import MaskStyles, detect, has_error
 from generator.privacy.detectors.masking import may_need_mask
 from generator.privacy.detectors.person_names import is_person
+from generator.privacy.detectors.prefilter import may_block
 from generator.privacy.file_names import name_hits, path_hits, starred, without_maskable
 from generator.privacy.leaks import CONTACT, FILENAME, UNREADABLE, Leak, Match
 from generator.privacy.piece_hits import hits_in
@@ -58,18 +59,19 @@ class LeakScanner:
     """Finds the leaks in the files of one scan; ``offices`` are the public telephone numbers.
 
     ``unseen`` counts the pictures whose text this machine could not read. Scans with the same ``offices``
-    may share ``clean``, the hashes of the texts that held neither a leak nor a mask. A text or row that
-    ``prefilter`` rules out is not scanned.
+    may share ``clean``, the hashes of the texts that held neither a leak nor a mask. With ``only_errors``, a
+    text or row without an error gives no warnings.
     """
 
     def __init__(
         self,
         offices: frozenset[str] = frozenset(),
         clean: set[int] | None = None,
-        prefilter: Callable[[str], bool] | None = None,
+        *,
+        only_errors: bool = False,
     ) -> None:
         self._offices = offices
-        self._prefilter = prefilter
+        self._only_errors = only_errors
         self.unseen = 0
         # Counts the texts with a hit or a mask, including the hits that an office's number explains.
         self._noted = 0
@@ -196,10 +198,14 @@ class LeakScanner:
         is_new: IsNew,
     ) -> bool:
         """Add the leaks in a piece or a row to ``leaks``; return whether it has a hit or a mask."""
-        if self._prefilter is not None and not self._prefilter(_as_table(extracted)):
+        pieces = extracted.pieces if isinstance(extracted, PieceRow) else (extracted,)
+        if self._only_errors and not may_block(_as_table(pieces)):
             return False
         # The offices only excuse hits, so a text that has none without them is clean in every village.
-        has_hits = any(hits_in(extracted))
+        if self._only_errors:
+            has_hits = has_error([(piece.column or "", piece.text) for piece in pieces])
+        else:
+            has_hits = any(hits_in(extracted))
         titles = extracted.titles if isinstance(extracted, PieceRow) else ()
         for piece, hit in hits_in(extracted, self._offices) if has_hits else ():
             key = (hit.kind, _matched_value(piece, hit))
@@ -213,9 +219,7 @@ class LeakScanner:
             # The names of one cell are masked together.
             if not hit.mask or leaks[-1:] != [leak]:
                 leaks.append(leak)
-        is_masked = self._collect_masks(
-            redacted_path, extracted.pieces if isinstance(extracted, PieceRow) else (extracted,)
-        )
+        is_masked = self._collect_masks(redacted_path, pieces)
         self._noted += is_masked or has_hits
         return is_masked or has_hits
 
@@ -275,9 +279,8 @@ def _stops_file(notice: Notice, *, is_content: bool, is_new: IsNew) -> bool:
     return not notice.where.endswith(ENCODING) or is_new(notice.where)
 
 
-def _as_table(extracted: Piece | PieceRow) -> str:
-    """Return a piece or a row below its headings, as a prefilter would see them in a file."""
-    pieces = extracted.pieces if isinstance(extracted, PieceRow) else (extracted,)
+def _as_table(pieces: Sequence[Piece]) -> str:
+    """Return pieces below their headings, as a prefilter would see them in a file."""
     headings = ",".join([piece.column or "" for piece in pieces])
     texts = ",".join([piece.text for piece in pieces])
     return f"{headings}\n{texts}\n"

@@ -11,7 +11,7 @@ import stat
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from fnmatch import fnmatchcase
-from functools import cache, lru_cache, partial
+from functools import cache, lru_cache
 from io import FileIO
 from pathlib import Path
 from types import MappingProxyType
@@ -27,9 +27,9 @@ from generator.core.values.size_limits import (
     size_limit,
 )
 from generator.privacy.county_context import NAMES, CountyContext, read_county_context
-from generator.privacy.detectors.prefilter import may_match
+from generator.privacy.detectors.prefilter import may_block, may_match
 from generator.privacy.extractors.clean_text_cache import CleanTextCache
-from generator.privacy.extractors.extract import may_hold_personal_data, read_file
+from generator.privacy.extractors.extract import read_file
 from generator.privacy.leaks import Leak
 from generator.privacy.scan.admission.admit_file import Admission
 from generator.privacy.scan.admission.county_layout import CountyLayout, is_setup
@@ -181,14 +181,14 @@ def scan_output(
     offices: frozenset[str] = frozenset(),
     only: Container[str] | None = None,
     tally: Tally | None = None,
-    prefilter: Callable[[str], bool] = may_match,
+    only_errors: bool = False,
 ) -> list[Leak]:
     """Return the leaks in a built site: pages, downloads, search index, feeds and images.
 
     ``offices`` are the public telephone numbers. ``only`` names the new files below ``folder``; None
     means all; where it maps a name to bytes, these are scanned and the file is not read. An unreadable file
     is an error. Mask styles of names are compared in the records, since pages mask all names alike.
-    Text that ``prefilter`` rules out is not read.
+    With ``only_errors``, text that can give only warnings is not read.
     """
     context = CountyContext(offices, ("",))
     entries = [entry for entry in _entries(folder, ()) if only is None or entry.display_path in only]
@@ -200,12 +200,14 @@ def scan_output(
     downloads = [entry for entry in entries if entry.display_path in _DOWNLOADS]
     others = [entry for entry in entries if entry.display_path not in _DOWNLOADS]
     tally = tally or Tally()
-    leaks = list(_scan(others, context, tally, ReadingLimits(), site_filter=prefilter))
+    scanner = LeakScanner(offices, _clean_output(offices, only_errors), only_errors=only_errors)
+    clean_cache = CleanTextCache(may_block if only_errors else may_match, scanner.is_clean)
+    leaks = list(_scan(others, context, tally, ReadingLimits(), scanner=scanner, clean_cache=clean_cache))
     return [*leaks, *_scan(downloads, context, tally, _DOWNLOAD_LIMITS)] if downloads else leaks
 
 
 @lru_cache(maxsize=1)
-def _clean_output(_offices: frozenset[str], _prefilter: Callable[[str], bool]) -> set[int]:
+def _clean_output(_offices: frozenset[str], _only_errors: bool) -> set[int]:
     """Return the hashes of the texts that this process found clean in sites; villages share most texts."""
     return set()
 
@@ -216,15 +218,12 @@ def _scan(
     tally: Tally,
     limits: ReadingLimits,
     *,
-    site_filter: Callable[[str], bool] | None = None,
+    scanner: LeakScanner | None = None,
+    clean_cache: CleanTextCache | None = None,
     picture_leaks: Mapping[str, Sequence[Leak]] = MappingProxyType({}),
     sources: Mapping[str, SourceFile] = MappingProxyType({}),
 ) -> Iterator[Leak]:
-    scanner = LeakScanner(context.offices)
-    clean_cache = None
-    if site_filter:
-        scanner = LeakScanner(context.offices, _clean_output(context.offices, site_filter), site_filter)
-        clean_cache = CleanTextCache(partial(may_hold_personal_data, prefilter=site_filter), scanner.is_clean)
+    scanner = scanner or LeakScanner(context.offices)
     for entry in entries:
         leaks = [*scanner.scan_name(entry.display_path)]
         if entry.problem == TOO_LARGE:
@@ -238,7 +237,7 @@ def _scan(
         else:
             name = entry.display_path
             content, extracts = _extract(entry, sources.get(entry.path), limits, clean_cache)
-            if content is None or site_filter:
+            if content is None or clean_cache is not None:
                 leaks += scanner.scan(name, extracts, is_content=context.holds(name))
             else:
                 leaks += scanner.scan_source(name, content, extracts, limits, is_content=context.holds(name))

@@ -76,11 +76,10 @@ class _Scanner:
 
     def __call__(self, folder: Path, only: Container[str]) -> list[Leak]:
         # A release without new files needs no scan, and the detectors are slow to import.
-        from generator.privacy.detectors.prefilter import may_block
         from generator.privacy.scan.scan_folder import scan_output
 
         offices = _offices(self.phones)
-        leaks = scan_output(folder, offices=offices, only=only, prefilter=may_block)
+        leaks = scan_output(folder, offices=offices, only=only, only_errors=True)
         errors = [leak for leak in self.allowlist.keep(leaks, self.day) if leak.is_error]
         return self.in_pages.keep(errors, partial(_read, folder), offices)
 

@@ -89,7 +89,9 @@ def possible_readings(content: bytes) -> tuple[Decoded, ...]:
         possible = earlier_readings(content)
         if len(possible) > 1 and (decoded := decode(content)):
             possible += (decoded,)
-    return tuple(dict.fromkeys(map(_without_long_tail, possible)))
+    possible = tuple(map(_without_long_tail, possible))
+    # Looking for repeats hashes each whole text.
+    return tuple(dict.fromkeys(possible)) if len(possible) > 1 else possible
 
 
 def searchable_texts(content: bytes, possible: tuple[Decoded, ...] = ()) -> list[str]:
