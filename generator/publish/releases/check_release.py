@@ -7,7 +7,7 @@ A "tree" is the folder of one village's files, and ``metadata.part`` the path of
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
@@ -45,6 +45,9 @@ class ReleaseProblems:
     def __bool__(self) -> bool:
         return bool(self.findings or self.leaks)
 
+    def __add__(self, other: ReleaseProblems) -> ReleaseProblems:
+        return ReleaseProblems(self.findings + other.findings, self.leaks + other.leaks)
+
 
 def tree_tasks(staged: StagedRelease) -> list[TreeTask]:
     """Return the arguments for checking each village whose files are new in a release."""
@@ -52,22 +55,15 @@ def tree_tasks(staged: StagedRelease) -> list[TreeTask]:
     return [(tree, roots[tree.metadata.part], before.get(tree.metadata.part)) for tree in staged.fresh]
 
 
-def release_problems(
-    staged: StagedRelease,
-    results: Sequence[ReleaseProblems],
-    scan: Scan,
-    rules_digest: str,
-    *,
-    passed: Mapping[str, str],
+def portal_problems(
+    staged: StagedRelease, scan: Scan, rules_digest: str, *, passed: Mapping[str, str]
 ) -> ReleaseProblems:
-    """Combine the ``results`` of the new villages with the problems of the portal and the reused villages."""
+    """Return the problems of the portal and of the reused villages."""
     portal_files = staged.manifest.files
-    findings = [finding for result in results for finding in result.findings]
-    findings += _mismatches(
+    findings = _mismatches(
         staged.folder, {path: portal_files[path] for path in portal_files if path not in staged.linked}
     )
-    leaks = [leak for result in results for leak in result.leaks]
-    leaks += leaks_of_reused(staged, scan, rules_digest, passed=passed)
+    leaks = leaks_of_reused(staged, scan, rules_digest, passed=passed)
     return ReleaseProblems(tuple(findings), tuple(leaks))
 
 

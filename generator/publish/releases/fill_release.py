@@ -21,7 +21,7 @@ from generator.publish.releases.check_release import (
     Scan,
     TreeTask,
     check_tree,
-    release_problems,
+    portal_problems,
     tree_tasks,
     unlisted_files,
 )
@@ -51,13 +51,14 @@ def fill_release(staged: StagedRelease, site: Path, rules: ReleaseRules, today: 
 
     For each village that passes, the metadata records its lists of persons and the privacy rules used.
     """
+    # The portal comes first, so that forked workers inherit a scanner that has read the shared layout.
+    of_portal = portal_problems(staged, rules.scan, rules.digest, passed=rules.pipeline.passed.files)
     tasks = tree_tasks(staged)
     # The rules are large, because they include every office's phone number. Send them to each process once,
     # not with every village.
     results = list(parallel_map(_TreeFiller.fill, tasks, make_state=partial(_TreeFiller, site, rules)))
-    of_villages = [problems for _tree, problems in results]
-    passed = rules.pipeline.passed.files
-    if problems := release_problems(staged, of_villages, rules.scan, rules.digest, passed=passed):
+    of_villages = sum((problems for _tree, problems in results), ReleaseProblems())
+    if problems := of_villages + of_portal:
         return problems
     return ReleaseProblems(
         tuple(_expired_pages([*(tree for tree, _problems in results), *staged.known], today))
