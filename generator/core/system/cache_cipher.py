@@ -5,6 +5,7 @@ from __future__ import annotations
 import hashlib
 import os
 from collections.abc import Iterable
+from importlib import import_module
 
 _NONCE = 12
 
@@ -15,6 +16,11 @@ def key_from(secrets: Iterable[bytes]) -> bytes:
     for secret in secrets:
         key.update(secret)
     return key.digest()
+
+
+def preload_cipher() -> None:
+    """Import the cipher once, for processes that are forked later."""
+    import_module("cryptography.hazmat.primitives.ciphers.aead")
 
 
 def encrypt(content: bytes, key: bytes) -> bytes:

@@ -15,6 +15,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any, TypeVar
 
+from generator import PACKAGE_FOLDER
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.config.engine_version import engine_version
 from generator.core.config.rule_files import built_in_folders
@@ -41,6 +42,7 @@ from generator.publish.builder.digests import config_digest
 from generator.read.folders.find_files import County, sorted_entries, walk_county
 
 _CONFIG = "config"
+_CONFIG_KEY = "key of config"
 _VILLAGES = "villages"
 # How many levels of folders in the configuration are examined for changes.
 _DEEPEST = 12
@@ -100,7 +102,28 @@ def cached_config(
         # file changed while it was being read.
         if key and not loaded.config.settings.lists.is_missing and key == config_key(root, before, program):
             _store(cache, _CONFIG, key, loaded)
+            cache.replace_json(_CONFIG_KEY, _content_key(root, loaded.digest), key)
     return loaded
+
+
+def adopt_config(root: Path, cache: CacheDatabase, before: int) -> bool:
+    """Keep the configuration that another clone cached, if the files' contents are equal; return if so.
+
+    Unlike file stats, contents can be predicted by a forger, so ``cache`` must be authentic.
+    """
+    key = config_key(root, before, engine_state())
+    content_key = _content_key(root, config_digest(root, cache.program))
+    former_key = cache.get_json(_CONFIG_KEY, content_key)
+    if not key or not former_key:
+        return False
+    cache.replace_all(_CONFIG, key, cache.require(_CONFIG, former_key))
+    cache.replace_json(_CONFIG_KEY, content_key, key)
+    return True
+
+
+def _content_key(root: Path, setup_digest: str) -> str:
+    # A configuration holds absolute paths.
+    return digest((root, PACKAGE_FOLDER, setup_digest))
 
 
 def cached_villages(loaded: LoadedConfig, cache: CacheDatabase, key: str) -> County:

@@ -16,16 +16,20 @@ def discard_foreign_cache(folder: Path, program: str) -> None:
     A marker proves the origin: the system assigns its inode and change time, and the author of an archive
     cannot predict either. ``program`` is the content digest of cunwu.
     """
-    marker = folder / _MARKER
-    note = folder / _NOTE
-    if not folder.is_symlink() and _recorded_origin(note) == _origin(marker, program) != "":
+    origin = _origin(folder / _MARKER, program)
+    if not folder.is_symlink() and _recorded_origin(folder / _NOTE) == origin != "":
         return
     if folder.is_symlink() or folder.is_file():
         folder.unlink()
     shutil.rmtree(folder, ignore_errors=True)
-    folder.mkdir(parents=True)
-    marker.mkdir()
-    note.write_text(_origin(marker, program), encoding="utf-8")
+    adopt_frames(folder, program)
+
+
+def adopt_frames(folder: Path, program: str) -> None:
+    """Mark ``folder`` as this machine's own. It must be new, or hold only authentic frames."""
+    marker = folder / _MARKER
+    marker.mkdir(parents=True)
+    (folder / _NOTE).write_text(_origin(marker, program), encoding="utf-8")
 
 
 def _origin(marker: Path, program: str) -> str:

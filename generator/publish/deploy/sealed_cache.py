@@ -1,7 +1,8 @@
 """Lets a publication reuse site/ and build/state only if they match what an earlier publication sealed.
 
 A "seal" is a SHA-256 that is kept outside the cache: in the commit of the log's last line for a pipeline,
-in the clone's git folder for a server. It covers the build's database, which has the hash of every page.
+in the clone's git folder for a server. It covers the page frames, and the build's database, which has the
+hash of every page.
 
 A "pack" is one encrypted file that holds the files of one village; see ``village_packs``.
 """
@@ -22,7 +23,6 @@ from zipfile import ZipFile
 from generator.core.system.cache_database import delete_database, open_database
 from generator.core.system.cache_file import remove_file
 from generator.core.system.file_stats import racy_threshold
-from generator.core.system.parallel_map import parallel_map
 from generator.core.values.manifest import NAME as MANIFEST
 from generator.core.values.manifest import RULES, UNBUILT, Manifest, unverified_manifest
 from generator.core.values.shown_records import NAME as SHOWN
@@ -33,8 +33,9 @@ from generator.privacy.allowlist import load_allowances, ruleset_hash
 from generator.publish.builder.build_lock import build_lock
 from generator.publish.builder.build_paths import HASHED, BuildPaths
 from generator.publish.builder.built_sites import PORTAL, BuiltSites
-from generator.publish.builder.config_cache import cached_config, cached_villages, layout_digest
+from generator.publish.builder.config_cache import adopt_config, cached_config, cached_villages, layout_digest
 from generator.publish.builder.forget_purged import PURGES_SEEN
+from generator.publish.builder.frame_cache_guard import adopt_frames
 from generator.publish.builder.jobs import manifest_path
 from generator.publish.builder.portal.page_groups import recorded_groups
 from generator.publish.builder.village_output import manifest_at
@@ -95,6 +96,10 @@ class SealedCache:
         self._published = self._unpack(*committed_seal(root))
         with open_database(paths.cache) as cache:
             before = racy_threshold()
+            if adopt_config(root, cache, before):
+                adopt_frames(paths.templates, cache.program)
+            else:
+                remove_file(paths.templates)
             loaded = cached_config(root, cache, before)
             self.config = loaded.config
             self._county = cached_villages(loaded, cache, layout_digest(loaded, before))
@@ -135,9 +140,8 @@ class SealedCache:
                 self.still_packed[root_hash] = {manifest_path(village.slug), *indexes, *receipts}
             else:
                 packs[root_hash] = Pack(village, pack, manifest.files)
-        make_packer = partial(Packer, self.config, site)
-        results = parallel_map(Packer.unpack, list(packs.values()), make_state=make_packer)
-        self.restored.update(compress(packs, list(results)))
+        results = Packer(self.config, site).for_each(Packer.unpack, list(packs.values()))
+        self.restored.update(compress(packs, results))
         for village, manifest in villages:
             root_hash = sites.get(village.slug).root
             name = manifest_path(village.slug)
@@ -184,7 +188,7 @@ class SealedCache:
             name = manifest_path(village.slug)
             if parts.get(name) in self.restored:
                 packs.append(Pack(village, self._packs / parts[name], names_in(served / name)))
-        list(parallel_map(Packer.unpack_copies, packs, make_state=partial(Packer, self.config, served)))
+        Packer(self.config, served).for_each(Packer.unpack_copies, packs)
 
     def seal(self, served: Path, *, is_staged: bool, has_bucket: bool) -> str:
         """Return the seal, after packing the villages' files that ``served`` has and site/ lacks.
@@ -216,6 +220,8 @@ class SealedCache:
                 for file in (served / MANIFEST, paths.cache, paths.phones, paths.states / PURGES_SEEN):
                     if file.is_file():
                         archive.write(file, file.name)
+                for file in filter(Path.is_file, paths.templates.glob("*")):
+                    archive.write(file, file.relative_to(paths.states))
         return _sha256(self._archive)
 
     def _remove_pages(self, sites: BuiltSites, villages: Mapping[str, Village]) -> None:
@@ -268,7 +274,7 @@ class SealedCache:
             files = names_in(served / manifest_path(village.slug))
             if lacking := {path: files[path] for path in files if not os.access(f"{site}/{path}", os.F_OK)}:
                 packs.append(Pack(village, self._packs / root_hash, lacking))
-        list(parallel_map(Packer.pack, packs, make_state=partial(Packer, self.config, served)))
+        Packer(self.config, served).for_each(Packer.pack, packs)
 
 
 def _portal_files(sites: BuiltSites) -> dict[str, str]:

@@ -12,17 +12,19 @@ import hashlib
 import os
 import struct
 import zlib
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
 from gzip import BadGzipFile, GzipFile
 from io import BufferedReader, BytesIO
 from pathlib import Path
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 
 from generator.core.config.county_config import CountyConfig
-from generator.core.system.cache_cipher import decrypt, encrypt, key_from
+from generator.core.system.cache_cipher import decrypt, encrypt, key_from, preload_cipher
+from generator.core.system.parallel_map import parallel_map
 from generator.core.values.village import Village
 from generator.publish.storage.precompress import GZIP, gunzip, write_bytes
-from generator.read.stems.village_files import list_files
+from generator.read.folders.find_files import find_files
 
 # Each file in a pack begins with the lengths of its path and of its content.
 _HEADER = struct.Struct(">HQ")
@@ -30,6 +32,7 @@ _LEVEL = 3
 _BUFFER = 256_000
 # No real pack or page is this large. The limit keeps an altered pack from exhausting the memory.
 _MOST_BYTES = 256_000_000
+_Result = TypeVar("_Result")
 
 
 class Pack(NamedTuple):
@@ -45,6 +48,11 @@ class Packer(NamedTuple):
 
     config: CountyConfig
     site: Path
+
+    def for_each(self, work: Callable[[Packer, Pack], _Result], packs: Sequence[Pack]) -> list[_Result]:
+        """Return the results of the method ``work``, which runs on every core."""
+        preload_cipher()
+        return list(parallel_map(work, packs, make_state=partial(Packer, *self)))
 
     def pack(self, pack: Pack) -> None:
         """Write a pack; raises OSError."""
@@ -110,5 +118,5 @@ class Packer(NamedTuple):
 
     def _key(self, village: Village) -> bytes:
         """Return a key that needs all of a village's lists: whoever has them knows the names."""
-        contents = (file.read() for file in list_files(village, self.config).all_files if file.is_private)
+        contents = (file.read() for file in find_files(village, self.config).all_files if file.is_private)
         return key_from(content for content in contents if isinstance(content, bytes))

@@ -12,17 +12,22 @@ from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
 from random import Random
+from unittest.mock import patch
 
 import pytest
 
 from generator.core.config.county_config import load_config
 from generator.core.system.cache_database import open_database
+from generator.core.system.cache_file import read_cache, write_cache
+from generator.core.system.file_stats import RACY_NS
 from generator.core.system.packed_text import pack_text, unpack_text
 from generator.core.values.manifest import Manifest, read_manifest
+from generator.publish.builder import config_cache
 from generator.publish.builder.built_sites import BuiltSites
 from generator.publish.deploy.village_packs import Pack, Packer
 from generator.read.folders.find_files import walk_county
 from generator.read.registers.receipt_store import ReceiptFolder
+from generator.render.mkdocs.page_frames import PageFrame
 from tests.support.cli import cunwu
 from tests.support.once import as_first_made
 from tests.support.publish.cached_runs import (
@@ -145,6 +150,34 @@ def test_an_edited_archive_changes_nothing_that_a_pipeline_publishes(pipeline, t
 
     shutil.move(shutil.make_archive(str(tmp_path / "new"), "zip", archive.parent), archive)
 
+    pipeline.must_publish_as_from_nothing()
+
+
+def correct_and_wait(pipeline: Pipeline, old: str, new: str) -> None:
+    pipeline.edit(OTHER, old, new)
+    pipeline.send()
+    time.sleep(RACY_NS / 1e9)  # nothing is cached about a file that was written a moment ago
+
+
+def test_a_new_clone_reuses_the_sealed_settings_and_frames_until_a_setting_changes(pipeline):
+    correct_and_wait(pipeline, "东林", "西林")
+    pipeline.deploy()
+    correct_and_wait(pipeline, "西林", "南林")
+    for file in (pipeline.work / "build/state/templates").glob("frames-*"):
+        write_cache(file, read_cache(file).replace(b"</body>", b"forged</body>"))
+
+    with (
+        patch.object(config_cache, "read_config", wraps=config_cache.read_config) as read_config,
+        patch.object(PageFrame, "of", wraps=PageFrame.of) as new_frame,
+    ):
+        pipeline.deploy()
+
+    assert (read_config.call_count, new_frame.call_count) == (0, 0)
+    pipeline.check_out()
+    pipeline.must_publish_as_from_nothing()
+
+    pipeline.edit(COUNTY, "\ntitle: ", "\ntitle: 新")
+    correct_and_wait(pipeline, "南林", "北林")
     pipeline.must_publish_as_from_nothing()
 
 
