@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Container
 from pathlib import Path
 
 from generator.core.system.parallel_map import parallel_map
@@ -10,10 +11,13 @@ from generator.publish.storage.release_folders import own_files_below
 from generator.publish.storage.village_trees import trees_of
 
 
-def compress_pages(release: Path) -> None:
-    """Write the copies that ``release`` lacks, each village's in one process; raises OSError."""
-    folders = [release, *(tree.files for tree in trees_of(release).values())]
-    list(parallel_map(_compress_folder, folders))
+def compress_pages(release: Path, finished: Container[str]) -> None:
+    """Write the copies that ``release`` lacks, each village's in one process; raises OSError.
+
+    ``finished`` are the manifests of the villages that have all their copies.
+    """
+    villages = (tree.files for name, tree in trees_of(release).items() if name not in finished)
+    list(parallel_map(_compress_folder, [release, *villages]))
 
 
 def _compress_folder(folder: Path) -> int:

@@ -569,9 +569,8 @@ class _Deployment(JobRun):
         if release is None or not self.job.needs_compressed_pages:
             return
         with self.step(_("the publishing step stopped; see above")):
-            if self._cache:
-                self._cache.restore_copies(release)
-            compress_pages(release)
+            finished = self._cache.restore_copies(release) if self._cache else ()
+            compress_pages(release, finished)
 
     def _close_cache(self, cache: SealedCache) -> str:
         """Remove the lists from the cache, and return its seal. Others can read a cache, at any time."""

@@ -177,18 +177,19 @@ class SealedCache:
                 sites.forget(slug)
         return bool(known)
 
-    def restore_copies(self, served: Path) -> None:
-        """Give the unchanged villages in ``served`` the compressed copies from their packs.
+    def restore_copies(self, served: Path) -> Container[str]:
+        """Give the unchanged villages in ``served`` their compressed copies; return their manifests' paths.
 
         The copies never enter site/, where a build would leave them beside pages that it has changed.
         """
         parts = manifest_at(served / MANIFEST).parts
-        packs = []
+        packs = {}
         for village in self._county.villages:
             name = manifest_path(village.slug)
             if parts.get(name) in self.restored:
-                packs.append(Pack(village, self._packs / parts[name], names_in(served / name)))
-        Packer(self.config, served).for_each(Packer.unpack_copies, packs)
+                packs[name] = Pack(village, self._packs / parts[name], names_in(served / name))
+        Packer(self.config, served).for_each(Packer.unpack_copies, list(packs.values()))
+        return packs.keys()
 
     def seal(self, served: Path, *, is_staged: bool, has_bucket: bool) -> str:
         """Return the seal, after packing the villages' files that ``served`` has and site/ lacks.

@@ -23,7 +23,8 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.system.cache_cipher import decrypt, encrypt, key_from, preload_cipher
 from generator.core.system.parallel_map import parallel_map
 from generator.core.values.village import Village
-from generator.publish.storage.precompress import GZIP, gunzip, write_bytes
+from generator.publish.builder.jobs import manifest_path
+from generator.publish.storage.precompress import GZIP, compress, gunzip, write_bytes
 from generator.read.folders.find_files import find_files
 
 # Each file in a pack begins with the lengths of its path and of its content.
@@ -90,10 +91,13 @@ class Packer(NamedTuple):
         return all(os.access(f"{self.site}/{path}", os.F_OK) for path in lacking)
 
     def unpack_copies(self, pack: Pack) -> None:
-        """Write the compressed copies of the wanted files, from a pack that ``unpack`` has accepted."""
+        """Write a village's compressed copies, from a pack that ``unpack`` has accepted if it has them."""
+        lacking = {manifest_path(pack.village.slug), *pack.files}
         for name, stored in self._contents(pack):
             if name not in pack.files and name.removesuffix(GZIP) in pack.files:
                 write_bytes(stored, f"{self.site}/{name}")
+                lacking.discard(name.removesuffix(GZIP))
+        compress(self.site, lacking, None, allows_brotli=False)
 
     def _contents(self, pack: Pack) -> Iterator[tuple[str, bytes]]:
         """Yield the path and content of each file in a pack, up to the first damage."""
