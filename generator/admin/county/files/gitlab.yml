@@ -99,7 +99,13 @@ pages:
         [ ! -f build/problems ] || exit 1 # 要有人处理，见上面
         exit 0
       fi
-    - rm -rf public && cp -rLl build/www/current public && rm -rf public/.until
+    # 把各村的文件夹移到链接的位置，比复制快
+    - |
+      rm -rf public build/www/current/.until
+      for link in $(find build/www/current/ -type l); do
+        folder=$(cd "$link" && pwd -P) && rm "$link" && mv "$folder" "$link" || exit 1
+      done
+      mv "$(cd build/www/current && pwd -P)" public
   after_script:
     # 成功的作业，随后还要上传 public
     - case "${CI_JOB_STATUS:-}" in failed | canceled | timedout) rm -rf public ;; esac
