@@ -31,6 +31,7 @@ from generator.publish.builder.county_appearance import read_county_appearance
 from generator.publish.builder.jobs import BuildContext
 from generator.read.folders.find_files import VillageFiles
 from generator.read.package_reader import PackageReader
+from generator.read.tables.recent_tables import sharing_tables
 from generator.read.village_receipts import read_with_receipts
 from generator.render.data.load_village import load_village
 from generator.render.data.public_receipts import receipt_file
@@ -110,7 +111,7 @@ class SiteMaker:
         ``needs_pages`` returns False.
         """
         # Lazy messages can be translated later, so the records are checked once for all languages.
-        with lazy_messages():
+        with lazy_messages(), sharing_tables():
             records = self.read_records(sources)
             checked = self._check_records(records)
             compared = self._compare_with_log(sources, records, checked)

@@ -187,9 +187,19 @@ def read_committed(
         states_closing=states_closing,
         has_closing_row=any(claim.role in (Role.CLOSING, Role.BALANCE) for claim in claims),
         is_idle=is_idle,
+        depends_on_village=_depends_on_village(tables, readings, saved),
         readings=readings,
         records=records,
     )
+
+
+def _depends_on_village(
+    tables: Sequence[SheetTable], readings: Sequence[TableReading], saved: SavedTable
+) -> bool:
+    """Return whether a title, a label, a list's groups or a column may have been read by a village's name."""
+    if any(table.titles for table in tables) or saved.village_columns or readings[0].schema.name_of("person"):
+        return True
+    return any(reading.plan.labelled or reading.plan.findings for reading in readings)
 
 
 def _renumber_groups(reading: TableReading) -> None:

@@ -317,6 +317,8 @@ def _read_fully(request: TableRequest) -> SavedTable:
 
     text, file, reader, village, entries, limits = request
     saved = read_committed(text, file, reader, village, entries, limits)
+    # The grids are large, and the table may be remembered.
+    saved = replace(saved, readings=())
     if reader.schema.account_field and (refusal := trial_balance_findings(text, file)):
         return replace(saved, mistakes=refusal)
     return saved

@@ -1,6 +1,7 @@
-"""Lets a long-lived process read only the tables that changed since it last read them.
+"""Reuses the results of the full table reader.
 
-The preview rebuilds a whole village after each save, although only one of its files is new.
+The preview rebuilds a whole village after each save, although only one of its files is new. A build needs a
+corrected ledger twice: for its page, and to compare it with the published version.
 """
 
 from __future__ import annotations
@@ -46,17 +47,34 @@ def remembering_tables() -> Iterator[None]:
         _is_remembering.reset(token)
 
 
+@contextmanager
+def sharing_tables() -> Iterator[None]:
+    """Do what ``remembering_tables`` does, but free the tables afterwards unless that block is open."""
+    try:
+        with remembering_tables():
+            yield
+    finally:
+        if not _is_remembering.get():
+            _remembered.cache_clear()
+
+
 def read_once(read: Callable[[TableRequest], SavedTable], request: TableRequest) -> SavedTable:
     """Return ``read(request)``, or an earlier result within ``remembering_tables``."""
     # A table's findings are worded as it is read. A build reads its records before it chooses a language.
     translator, language = current_wording()
-    if _is_remembering.get() and language is None:
-        return _remembered(read, request, translator)
-    return read(request)
+    if not _is_remembering.get() or language is not None:
+        return read(request)
+    by_village = _remembered(request._replace(village=None), translator)
+    saved = by_village.get(request.village)
+    if saved is None:
+        saved = read(request)
+        by_village[request.village] = saved
+        if not saved.depends_on_village:
+            by_village[None] = saved
+    return saved
 
 
 @lru_cache(maxsize=_MOST_TABLES)
-def _remembered(
-    read: Callable[[TableRequest], SavedTable], request: TableRequest, _translator: object
-) -> SavedTable:
-    return read(request)
+def _remembered(_request: TableRequest, _translator: object) -> dict[Village | None, SavedTable]:
+    """Return the store for one file's tables, by the village for which each was read."""
+    return {}

@@ -60,6 +60,8 @@ class SavedTable:
     book_numbers: Sequence[BookNumber] = field(default=(), repr=False)
     village_columns: Mapping[str, Sequence[str]] = field(default_factory=dict, repr=False)
     names_recipients: bool = False
+    # False if the file is certain to be read alike without its village.
+    depends_on_village: bool = True
     # Where the full reader found the tables and each row. Editing a file in place needs both.
     readings: Sequence[TableReading] = ()
     records: Sequence[Record] = ()
