@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import json
 import unicodedata
 import zlib
 from collections.abc import Iterator, Sequence
+from itertools import islice
 from typing import NamedTuple
 
 from generator.audit.flags.corrections.corrected_books import CorrectedBooks
@@ -19,6 +19,8 @@ from generator.core.values.table import Table
 from generator.read.registers.party_file import NOBODY
 
 _ACCENTED = lazy_regex("[\u00e0-\u024f\u1e00-\u1eff]")
+# No file or cell that has this character is published.
+_SEPARATOR = "\0"
 
 
 def searchable_text(text: str) -> str:
@@ -34,10 +36,15 @@ class IndexedRow(NamedTuple):
 
 
 class IndexedRecord(NamedTuple):
-    """A record by its ``path`` within the village's folder. Its ``cells`` are compressed JSON."""
+    """A record by its ``path`` within the village's folder.
+
+    ``sizes`` are the numbers of rows and of columns in each of its tables. ``cells`` is a compressed text
+    with each table's headings, then its row keys, then its columns.
+    """
 
     path: str
     is_corrected: bool
+    sizes: tuple[tuple[int, int], ...]
     cells: bytes
 
     def rows_with(self, texts: Sequence[str]) -> Iterator[IndexedRow]:
@@ -45,27 +52,35 @@ class IndexedRecord(NamedTuple):
         content = zlib.decompress(self.cells).decode()
         lowered = searchable_text(content)
         # Most records are ruled out here, without being parsed.
-        if not all(_as_json(text)[1:-1] in lowered for text in texts):
+        if not all(text in lowered for text in texts):
             return
-        for keys, columns in json.loads(content):
-            for key, *cells in zip(keys, *columns.values(), strict=True):
+        unread = iter(content.split(_SEPARATOR))
+        for height, width in self.sizes:
+            headings = list(islice(unread, width))
+            keys = list(islice(unread, height))
+            columns = [list(islice(unread, height)) for _heading in headings]
+            for key, *cells in zip(keys, *columns, strict=True):
                 line = searchable_text("\n".join(cells))
                 if all(text in line for text in texts):
-                    named = zip(columns, cells, strict=True)
+                    named = zip(headings, cells, strict=True)
                     yield IndexedRow(key, [(heading, text) for heading, text in named if text])
 
 
 def index_records(books: CorrectedBooks) -> tuple[IndexedRecord, ...]:
     """Return the records that the site shows. Of a list of persons, only the figures are indexed."""
     corrected = {correction.path for correction in books.corrections.entries}
-    return tuple(
-        IndexedRecord(
-            resource.path.partition(f"/{books.village.folder}/")[2],
-            resource.path in corrected,
-            zlib.compress(_as_json(_tables(resource, books)).encode(errors="replace"), 1),
-        )
-        for resource in publishable(books.package.resources)
-    )
+    records = []
+    for resource in publishable(books.package.resources):
+        sizes = []
+        cells: list[str] = []
+        for keys, columns in _tables(resource, books):
+            sizes.append((len(keys), len(columns)))
+            for texts in (columns.keys(), keys, *columns.values()):
+                cells += texts
+        path = resource.path.partition(f"/{books.village.folder}/")[2]
+        compressed = zlib.compress(_SEPARATOR.join(cells).encode(errors="replace"), 1)
+        records.append(IndexedRecord(path, resource.path in corrected, tuple(sizes), compressed))
+    return tuple(records)
 
 
 def _tables(
@@ -81,7 +96,7 @@ def _tables(
         columns[_("Other party (private)")] = [
             parties.by_row.get(row, NOBODY).payee for row in range(len(table))
         ]
-    return [(list(row_keys(table, resource.item.schema)), columns)]
+    return [(row_keys(table, resource.item.schema), columns)]
 
 
 def _columns(table: Table, resource: Resource) -> dict[str, Sequence[str]]:
@@ -89,8 +104,4 @@ def _columns(table: Table, resource: Resource) -> dict[str, Sequence[str]]:
     if resource.item.is_private:
         fields = list(filter(is_figure, fields))
     columns = ((field.name, table.texts.get(field.name, ())) for field in fields)
-    return {name: list(texts) for name, texts in columns if any(texts)}
-
-
-def _as_json(value: object) -> str:
-    return json.dumps(value, ensure_ascii=False, separators=(",", ":"))
+    return {name: texts for name, texts in columns if any(texts)}

@@ -39,7 +39,7 @@ _MADE_FROM = "inputs of flags"
 
 @dataclass(frozen=True, slots=True)
 class PackedFlags:
-    """A village's red flags, their summary and the index of its records, each as ``pack_flags`` returns it.
+    """A village's red flags and their summary from ``pack_flags``, and the pickled index of its records.
 
     ``inputs`` is their ``flag_inputs``, and ``logged`` the digest of the village's entries in the log.
     """
@@ -114,7 +114,7 @@ class FlagCache:
 
     def load_index(self, slug: str) -> object:
         """Return the unpacked index of a village's records, as ``load`` returns its flags."""
-        return unpickled_values(zlib.decompress(self.database.require(_INDEX, slug)))
+        return unpickled_values(self.database.require(_INDEX, slug))
 
     def is_made_from(self, slug: str, files: HashedFiles, history: PackedHistory, setup: str) -> bool:
         """Return whether a village's flags are valid for these files and this history, in any clone.

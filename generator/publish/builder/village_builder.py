@@ -31,6 +31,7 @@ from generator.core.values.village import Village
 from generator.privacy.leaks import Leak
 from generator.privacy.scan.privacy_gate import PrivacyGate, finding_of
 from generator.publish.builder.built_sites import BuiltSite
+from generator.publish.builder.config_cache import pickled_values
 from generator.publish.builder.data_digest import data_digest
 from generator.publish.builder.digests import VillageDigest, village_digest
 from generator.publish.builder.flag_cache import PackedFlags, pack_flags
@@ -225,7 +226,7 @@ class VillageBuilder:
             files = hash_files(sources.village, sources.files, context.config)
         inputs = flag_inputs(files, timeline, context.config, context.setup, context.as_of)
         return PackedFlags(
-            pack_flags(flags), pack_flags(summary), pack_flags(index), inputs, digest_of(timeline.logged)
+            pack_flags(flags), pack_flags(summary), pickled_values(index), inputs, digest_of(timeline.logged)
         )
 
     def _flags_alone(self, sources: VillageSources) -> PackedFlags | None:
