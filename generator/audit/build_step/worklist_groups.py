@@ -6,7 +6,7 @@ the audit site in one language.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from functools import partial
 from typing import cast
@@ -52,11 +52,13 @@ def groups_by_edition(
     # Free the facts before the templates are loaded, to keep peak memory low.
     examined = {slug: village.without_facts() for slug, village in examined.items()}
     worklist = replace(worklist, examined=examined)
-    return [WorklistGroups(config, context, worklist, flags, edition) for edition in audit_editions(config)]
+    keys = {id(question): digest_of(repr(question)) for question in worklist.questions}
+    editions = audit_editions(config)
+    return [WorklistGroups(config, context, worklist, flags, edition, keys) for edition in editions]
 
 
 class WorklistGroups:
-    """Makes the lazy page groups of one edition of the worklist."""
+    """Makes the lazy page groups of one edition. ``keys`` has each question's digest by its ``id``."""
 
     def __init__(
         self,
@@ -65,6 +67,7 @@ class WorklistGroups:
         worklist: Worklist,
         flags: FlagCache,
         edition: AuditEdition,
+        keys: Mapping[int, str],
     ) -> None:
         self._config = config
         self._setup = context.setup
@@ -80,7 +83,7 @@ class WorklistGroups:
             self._site = edition.localised(worklist_site())
             self._pages = WorklistPages(with_latin_names(worklist), self._to, renderer)
         self._page_renderer = PageRenderer(config.root, config.settings, context.cache, context.setup)
-        self._keys = {id(question): digest_of(repr(question)) for question in self._worklist.questions}
+        self._keys = keys
 
     def front(self) -> str:
         """Return the content of the first page."""

@@ -58,12 +58,15 @@ def is_figure(field: Field) -> bool:
     return not field.privacy and (field.type != "string" or field.role == "measure")
 
 
+@per_village
 def _filled(row: Row) -> list[tuple[Field, str]]:
     return [(field, text) for field in row.table.schema.fields if (text := row.text(field.name))]
 
 
-def _shown(row: Row, cells: Sequence[tuple[Field, str]]) -> list[tuple[Field, str]]:
-    """Return the filled ``cells`` of a public table as its page shows them, and of a list its figures."""
+@per_village
+def _shown(row: Row) -> list[tuple[Field, str]]:
+    """Return the filled cells of a public table as its page shows them, and of a list its figures."""
+    cells = _filled(row)
     if row.resource.item.is_private:
         return [(field, text) for field, text in cells if is_figure(field)]
     texts = masked_cells([(field.name, text) for field, text in cells])
@@ -90,23 +93,20 @@ def lasting_name(row: Row) -> str:
         return f"{item.name}/{stem}/{row.role('group')}"
     if not (item.is_document or item.name == LEDGER or keys.serial):
         return lasting_key(row)
-    shown = _shown(row, _filled(row))
-    name = short_digest(*(text for field, text in shown if field.name in keys.names))
+    name = short_digest(*(text for field, text in _shown(row) if field.name in keys.names))
     return f"{item.name}/{stem if item.is_document else ''}/{row.part}/{name}"
 
 
 def variant_of(row: Row) -> str:
     """Return a digest that distinguishes ``row`` from others with its lasting name, without private names."""
-    shown = _shown(row, _filled(row))
-    return short_digest(*_entered(row, shown))
+    return short_digest(*_entered(row, _shown(row)))
 
 
 def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
     """Return the location and cells of ``row``; for a list, or with ``hides_words``, only its figures."""
     resource = row.resource
     keys = _keys_of(row.table)
-    filled = _filled(row)
-    entered = list(_entered(row, filled))
+    entered = list(_entered(row, _filled(row)))
     if resource.item.is_private:
         # The same household on the next list is a different payment.
         entered.append(resource.stem)
@@ -115,7 +115,7 @@ def flagged_row(row: Row, *, hides_words: bool = False) -> FlaggedRow:
         for table in resource.parts.values():
             entered += sorted(map(repr, zip(*table.texts.values(), strict=True)))
     cells = []
-    for field, text in _shown(row, filled):
+    for field, text in _shown(row):
         is_personal = field.privacy or field.role in ("person", ROLE)
         if not is_personal and (not hides_words or is_figure(field)):
             cells.append((field.name, _redacted(field, text)))

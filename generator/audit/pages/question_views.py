@@ -77,6 +77,7 @@ class QuestionViews:
     def __init__(self, worklist: Worklist, addresses: Addresses) -> None:
         self._worklist, self._to = worklist, addresses
         self._entries: dict[str, EntryView] = {}
+        self._cells: dict[tuple[str, str, str], tuple[str, str]] = {}
 
     def entry(self, question: Question) -> EntryView:
         """Return a flag's entry, which is cached because it appears in several lists."""
@@ -215,17 +216,24 @@ class QuestionViews:
         return FlaggedRowView(
             anchor=anchor,
             title=self._row_title(question, row),
-            cells=[(desk_term(column), self._cell(row, column, text)) for column, text in row.cells],
+            cells=[self._headed_cell(row.item, column, text) for column, text in row.cells],
             place="" if is_for_village else row.file,
             receipts=[self._receipt(question, sha256) for sha256 in row.receipts],
             url=self._to.row(row) if has_link else "",
             public_url=public_address(page, public) if public and row.is_in_table else "",
         )
 
-    def _cell(self, row: FlaggedRow, column: str, text: str) -> str:
+    def _headed_cell(self, item: str, column: str, text: str) -> tuple[str, str]:
+        """Return a cell's heading and text, which are cached because most values recur."""
+        key = (item, column, text)
+        if key not in self._cells:
+            self._cells[key] = (desk_term(column), self._cell(item, column, text))
+        return self._cells[key]
+
+    def _cell(self, item: str, column: str, text: str) -> str:
         """Return a date, number or standard value as pages write it, and free text as it was typed."""
-        versions = self._worklist.catalogue.versions.get(row.item, ())
-        fields = [field for item in versions for field in item.all_fields if field.name == column]
+        versions = self._worklist.catalogue.versions.get(item, ())
+        fields = [field for version in versions for field in version.all_fields if field.name == column]
         types = {field.type for field in fields}
         # The cell of a deleted row may hold a date or a number that was never valid.
         with suppress(ValueError, InvalidOperation):

@@ -10,6 +10,7 @@ from generator.check.cross_checks.village_books import Books
 from generator.check.phrases.household_names import group_of, head_of
 from generator.core.values.batch_name import BatchKind
 from generator.core.values.erased_marks import ENGLISH_ERASED, ERASED
+from generator.core.values.per_village import per_village
 from generator.core.values.resource import Resource
 from generator.core.values.schemes import slug_of, spelt_name
 from generator.core.values.table import ZERO
@@ -38,6 +39,7 @@ class ListEntry:
         return Row(self.resource, self.resource.table, self.position)
 
 
+@per_village
 def scheme_of(resource: Resource) -> str:
     """Return the slug of a list's scheme, which farmland-2 shares with farmland."""
     scheme = resource.item.batch_of(resource.slug).scheme
