@@ -22,6 +22,8 @@ from generator.read.formats.cells.normalise_label import normalise_label
 from generator.read.formats.cells.row_words import Role, may_hold_total, proposed_role, total_name
 from generator.read.tables.row_doubts import doubts_among
 
+# 全 is a surname, but it more likely starts a total's label, such as 全组 ("whole group").
+_NAME_STARTS = frozenset(SURNAMES) - {"全"}
 _MIN_ROWS = 3
 
 
@@ -134,8 +136,7 @@ def _ends_with_sum(table: Table) -> bool:
     One figure is often the sum of two others by chance, so more rows or more columns must agree.
     """
     persons = table.texts.get(table.schema.name_of("person") or "")
-    # 全 is a surname, but here it more likely starts a total's label, such as 全组 ("whole group").
-    if len(table) < _MIN_ROWS or (persons and persons[-1][:1] in set(SURNAMES) - {"全"}):
+    if len(table) < _MIN_ROWS or (persons and persons[-1][:1] in _NAME_STARTS):
         return False
     count = 0
     for field in table.schema.fields:

@@ -18,7 +18,7 @@ from functools import cached_property, partial
 from math import inf
 from operator import attrgetter
 
-from generator.check.cross_checks.links import links_of, stated_cell
+from generator.check.cross_checks.links import links_of, stated_cell, stated_refs
 from generator.check.cross_checks.table_sums import DIVIDEND, READERS, RENT, BookingKind, TableSum, drawn_up
 from generator.check.cross_checks.things import UNSPECIFIED, CitedThing
 from generator.check.cross_checks.village_books import Books, months_between
@@ -329,7 +329,7 @@ def _stated_entries(books: Books) -> defaultdict[CitedThing, list[LedgerEntry]]:
     by_thing = defaultdict[CitedThing, list[LedgerEntry]](list)
     links = links_of(books)
     for entry in books.ledger.net_entries:
-        if entry.amount:
+        if entry.amount and stated_refs(books, entry):
             for thing in links[entry].stated_things:
                 by_thing[thing].append(entry)
     return by_thing

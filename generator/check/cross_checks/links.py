@@ -27,7 +27,7 @@ from generator.core.values.nature import Nature
 from generator.core.values.period import Period
 from generator.read.formats.cells.plain_text import plain
 from generator.read.registers.link_file import LinkedEntry, read_links
-from generator.subjects.finance.citations import bracketed_refs, read_refs
+from generator.subjects.finance.citations import Ref, bracketed_refs, read_refs
 from generator.subjects.finance.rows import LedgerEntry
 
 # A description mentions a name if it contains at least this fraction of the name.
@@ -40,6 +40,12 @@ def stated_cell(books: Books, entry: LedgerEntry, role: str) -> str:
     if cell or not books.package.links:
         return cell
     return books.once(later_links).get(linked_entry(entry), {}).get(role, "")
+
+
+def stated_refs(books: Books, entry: LedgerEntry) -> tuple[Ref, ...]:
+    """Return the references in the entry's link column, or else those in brackets in its text."""
+    cell = stated_cell(books, entry, "link")
+    return read_refs(cell) if cell else bracketed_refs(entry.summary + entry.remark)
 
 
 def later_links(books: Books) -> Mapping[LinkedEntry, dict[str, str]]:
@@ -56,16 +62,14 @@ def linked_entry(entry: LedgerEntry) -> LinkedEntry:
 class Link:
     """The contract or project, category, meeting and period of one ledger entry. Guesses are made lazily.
 
-    ``refs`` are the references in the entry's link column, or else those in brackets in its text.
-    ``stated_things`` are the contracts, projects, funds or debts that those references name.
+    ``stated_things`` are the contracts, projects, funds or debts that its ``stated_refs`` name.
     """
 
     def __init__(self, books: Books, entry: LedgerEntry) -> None:
         self._books = books
         self._entry = entry
         self._things = things_of(books)
-        cell = stated_cell(books, entry, "link")
-        self.refs = read_refs(cell) if cell else bracketed_refs(entry.summary + entry.remark)
+        self.refs = stated_refs(books, entry)
         self.stated_things = self._things.meant(self.refs, entry.day) if self.refs else ()
 
     @cached_property

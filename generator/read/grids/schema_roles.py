@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.values.item import Field, TableSchema
+from generator.core.values.per_village import per_village
 from generator.read.formats.cells.header_names import digits_asked
 
 # The default categories of an opening balance, for schemas that do not list their own.
@@ -48,7 +51,8 @@ def ledger_sides(schema: TableSchema) -> tuple[str, str] | None:
     return (income, expense) if is_ledger(schema) and income and expense else None
 
 
-def added_up(schema: TableSchema) -> list[Field]:
+@per_village
+def added_up(schema: TableSchema) -> Sequence[Field]:
     """Return the columns that it makes sense to add up, with the main amount first."""
     sides = ledger_sides(schema)
     fields = [field for field in schema.fields if field.is_numeric and not digits_asked(field)]

@@ -67,6 +67,7 @@ def is_money_heading(heading: str) -> bool:
     return bool(_MONEY_HEADING.search(words)) and not _MORE_THAN_MONEY.search(words)
 
 
+@lru_cache(maxsize=1_024)
 def personal_heading(heading: str, *, of_persons: bool) -> str:
     """Return the kind of personal data that a column with this heading holds, or "".
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
+
 from generator.core.system.lazy_regex import lazy_regex
 from generator.read.formats.cells.normalise_label import folded, plain_heading, without_brackets
 
@@ -51,6 +53,7 @@ def party_headed(heading: str) -> tuple[int, int] | None:
     )
 
 
+@lru_cache(maxsize=1_024)
 def names_private_party(heading: str) -> bool:
     """Return whether a heading, or a part of it, is of those who paid or were paid, and not of officials."""
     parties = map(party_headed, (heading, *_JOINERS.split(plain_heading(heading))))

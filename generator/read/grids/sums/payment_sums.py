@@ -50,6 +50,9 @@ def _terms_of(figure: Decimal, amounts: Sequence[Decimal]) -> Sequence[Decimal]:
         if total == figure:
             return amounts[:count]
     gap = sum(amounts) - figure
+    # No two amounts fill such a gap. Counting the amounts of a long list is slow.
+    if gap > 2 * abs(max(amounts)):
+        return ()
     counts = Counter(amounts)
     pairs = ([amount, gap - amount] for amount in counts if gap - amount in counts)
     for left_out in map(Counter, ([gap], *pairs)):
