@@ -12,9 +12,11 @@ from openpyxl import Workbook
 from openpyxl.formatting.rule import FormulaRule
 from openpyxl.styles import Font
 
+from generator.compare.corrections import published_states
 from generator.core.values.per_village import forget_village
 from generator.read.formats.yaml_table import read_yaml_table
-from tests.support.calls import calls_of
+from generator.render.village import corrected_rows
+from tests.support.calls import calls_by_file, calls_of
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.importer.making import xlsx
@@ -85,6 +87,7 @@ def test_a_conditional_format_on_each_row(font: Font, code: str) -> None:
 
 def test_published_corrections_of_one_row(tmp_path: Path) -> None:
     county = Public(tmp_path)
+    by_count = {}
 
     def calls_for(count: int) -> int:
         for amount in range(len(county.entries()), count):
@@ -96,9 +99,13 @@ def test_published_corrections_of_one_row(tmp_path: Path) -> None:
             county.publish("2026-10-11")
         assert len(county.entries()) == count
         forget_village()
-        return calls_of(lambda: draw(county.book()))
+        by_count[count] = calls_by_file(lambda: draw(county.book()))
+        return by_count[count].total()
 
     assert_linear(calls_for, 6, 60)
+    # A search through all versions is too cheap to show in the total at this size.
+    for module in (corrected_rows, published_states):
+        assert_linear(lambda count, file=module.__file__: by_count[count][file], 6, 60)
 
 
 def keys(count: int, indent: str = "") -> str:

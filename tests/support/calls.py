@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import cProfile
 import sysconfig
+from collections import Counter
 from collections.abc import Callable
 
 _STANDARD = (sysconfig.get_path("stdlib"), "<frozen ")
@@ -15,6 +16,11 @@ def is_standard_library(file: str) -> bool:
 
 
 def calls_of(work: Callable[[], object]) -> int:
+    """Run ``work``, and return the total of its ``calls_by_file``."""
+    return calls_by_file(work).total()
+
+
+def calls_by_file(work: Callable[[], object]) -> Counter[str]:
     """Run ``work``, and return how many times a Python function was called or a generator resumed.
 
     The standard library is left out, because its calls vary with the depth of paths, with cached bytecode,
@@ -22,8 +28,8 @@ def calls_of(work: Callable[[], object]) -> int:
     """
     with cProfile.Profile(builtins=False) as profile:
         work()
-    return sum(
-        entry.callcount
-        for entry in profile.getstats()
-        if not isinstance(entry.code, str) and not is_standard_library(entry.code.co_filename)
-    )
+    calls = Counter[str]()
+    for entry in profile.getstats():
+        if not isinstance(entry.code, str) and not is_standard_library(entry.code.co_filename):
+            calls[entry.code.co_filename] += entry.callcount
+    return calls
