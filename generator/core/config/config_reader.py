@@ -14,6 +14,7 @@ from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.config.strict_yaml.yaml_result import YamlText
 from generator.core.language import N_, WORDING, _, join_list, join_texts, pgettext, translate_message
 from generator.core.system.lazy_regex import lazy_regex
+from generator.core.system.program_files import file_content
 from generator.core.values.finding import SetupError
 from generator.core.values.setup_errors import noting
 from generator.core.values.size_limits import oversized_finding
@@ -36,8 +37,13 @@ def load_section(path: Path, root: Path) -> Section:
 def read_config_text(path: Path, root: Path) -> tuple[str, str]:
     """Return the display path and the text of a configuration file; raises SetupError."""
     file_name = path.as_posix().removeprefix(root.as_posix().rstrip("/") + "/")
+    return read_named_text(file_name, str(path))
+
+
+def read_named_text(file_name: str, path: str) -> tuple[str, str]:
+    """Return the display path ``file_name`` and the text of the file at ``path``; raises SetupError."""
     try:
-        return decode_text(file_name, path.read_bytes())
+        return decode_text(file_name, file_content(path))
     except FileNotFoundError:
         raise SetupError(_("This file is missing"), file=file_name) from None
     except OSError:

@@ -10,7 +10,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Container
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path, PurePosixPath
 
 from generator import SHIPPED_FOLDER
@@ -23,6 +23,7 @@ _NAMES = r"(?m)^title: (\S+)|^  folders: \[([^]]*)\]"
 _selected: frozenset[str] = frozenset()
 
 
+@lru_cache(maxsize=1024)
 def item_name(path: str) -> str:
     """Return the item that a schema file describes: "water" for water--2028.yaml or water.schema.json."""
     return PurePosixPath(path).stem.removesuffix(".schema").partition("--")[0]

@@ -9,12 +9,13 @@ The "lock" is site_config/engine.lock, which names the version of the program th
 
 from __future__ import annotations
 
+import fnmatch
 import json
 import os
 from pathlib import Path
 
 from generator import SHIPPED_FOLDER
-from generator.core.config.config_reader import Section, read_config_text, section_of
+from generator.core.config.config_reader import Section, read_named_text, section_of
 from generator.core.config.engine_version import LOCK
 from generator.core.system.clutter import is_clutter
 
@@ -46,22 +47,29 @@ def built_in_folders(root: Path) -> list[Path]:
     return [SHIPPED_FOLDER / folder for folder in RULE_FOLDERS]
 
 
+def files_in(folder: Path) -> list[str]:
+    """Return the names of the files in ``folder``, which need not exist."""
+    try:
+        with os.scandir(folder) as entries:
+            return [entry.name for entry in entries if os.path.isfile(entry)]  # noqa: PTH113
+    except (FileNotFoundError, NotADirectoryError, PermissionError):
+        return []
+
+
 class RuleFiles:
     """The rule files of the county at ``root``, by their paths below it, such as "schemas/finance.yaml"."""
 
     def __init__(self, root: Path) -> None:
-        self._root = root
         self._bases = (root, SHIPPED_FOLDER) if uses_built_in(root) else (root,)
 
     def names(self, folder: str, pattern: str) -> list[str]:
         """Return the paths of the files in ``folder`` that match a glob ``pattern``, in order."""
-        paths = (path for base in self._bases for path in (base / folder).glob(pattern))
-        names = {path.name for path in paths if path.is_file()}
-        return sorted(f"{folder}/{name}" for name in names if not is_clutter(name))
+        names = {name for base in self._bases for name in files_in(base / folder)}
+        return sorted(f"{folder}/{name}" for name in fnmatch.filter(names, pattern) if not is_clutter(name))
 
     def path(self, name: str) -> Path:
         """Return where a file is stored. The county's own file wins over the built-in one."""
-        return self._base_of(name) / name
+        return Path(self._location(name))
 
     def has(self, name: str) -> bool:
         """Return whether the county or the program provides a file."""
@@ -69,13 +77,14 @@ class RuleFiles:
 
     def text(self, name: str) -> tuple[str, str]:
         """Return the path and the text of a file; raises SetupError."""
-        base = self._base_of(name)
-        return read_config_text(base / name, base)
+        return read_named_text(name, self._location(name))
 
     def section(self, name: str) -> Section:
         """Return the mapping in a file; raises SetupError."""
         return section_of(*self.text(name))
 
-    def _base_of(self, name: str) -> Path:
+    def _location(self, name: str) -> str:
+        """Return a file's path as text, which is faster than a Path. A county has hundreds of rule files."""
+        paths = [os.path.join(base, name) for base in self._bases]  # noqa: PTH118
         # A broken link of the county's must be reported, and not replaced by the built-in file.
-        return next((base for base in self._bases if os.path.lexists(base / name)), self._root)
+        return next(filter(os.path.lexists, paths), paths[0])

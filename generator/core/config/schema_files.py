@@ -7,8 +7,9 @@ from collections.abc import Callable, Container, Iterable, Mapping
 from functools import partial
 from pathlib import Path
 
-from generator.core.config.rule_files import RuleFiles
+from generator.core.config.rule_files import RuleFiles, files_in
 from generator.core.system.clutter import is_clutter
+from generator.core.system.program_files import file_content
 from generator.core.values.shown_records import aspect_digest
 
 # The folders whose files decide how records are read.
@@ -44,13 +45,8 @@ def schemas_among(paths: Iterable[str], read: Callable[[str], bytes]) -> dict[st
 
 def own_schemas(root: Path) -> dict[str, bytes]:
     """Return the schemas and vocabularies that the county at ``root`` has on disk, by path."""
-    paths = [
-        f"{folder}/{file.name}"
-        for folder in SCHEMA_FOLDERS
-        for file in (root / folder).glob("*.*")
-        if file.is_file()
-    ]
-    return schemas_among(paths, lambda path: (root / path).read_bytes())
+    paths = [f"{folder}/{name}" for folder in SCHEMA_FOLDERS for name in files_in(root / folder)]
+    return schemas_among(paths, lambda path: file_content(f"{root}/{path}"))
 
 
 def schemas_digest(schemas: Mapping[str, bytes]) -> str:
