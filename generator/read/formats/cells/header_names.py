@@ -133,12 +133,7 @@ class Vocabulary:
     @cached_property
     def _any_key(self) -> re.Pattern[str]:
         """Match any field's name or alias. This prefilter rules out most cells that are tried as headings."""
-        keys = (
-            key
-            for schema_field in self.schema.fields
-            for key in (*keys_of(schema_field, self.schema), *schema_field.heads)
-        )
-        return re.compile("|".join(re.escape(folded(key)) for key in keys))
+        return _any_of(tuple(keys_of(column, self.schema) + column.heads for column in self.schema.fields))
 
     @cached_property
     def glossary(self) -> Glossary:
@@ -346,6 +341,12 @@ class Vocabulary:
         longest = max((length for length, _column in matches), default=0)
         best_matches = {column.name: column for length, column in matches if length == longest}
         return next(iter(best_matches.values())) if len(best_matches) == 1 else None
+
+
+@lru_cache(maxsize=256)
+def _any_of(groups: tuple[tuple[str, ...], ...]) -> re.Pattern[str]:
+    """Return a pattern for all keys of ``groups``. Many vocabularies are made for one schema."""
+    return re.compile("|".join(re.escape(folded(key)) for keys in groups for key in keys))
 
 
 def is_unshown_heading(label: str) -> bool:
