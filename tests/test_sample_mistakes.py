@@ -17,8 +17,8 @@ from generator.core.values.resource import Resource
 from generator.core.values.village import Village
 from generator.read.folders.find_files import County, SourceFile, walk_county
 from generator.read.package_reader import PackageReader
-from tests.support.chinese_sample import chinese_sample
-from tests.support.sample import AS_OF, copy_sample
+from tests.support.counties import sample_config
+from tests.support.sample import AS_OF, copy_sample, since_august
 
 FOLDER = Path(__file__).parent / "slips"
 
@@ -28,6 +28,7 @@ class Slip:
     """In ``file`` of the sample, ``old`` is written ``new``: what ``code`` must find there, and no other.
 
     Where a ``line`` is stated, the finding must point to it and to ``column``, the cell to be mended.
+    The ledgers from before August are left out, unless the slip says ``ledgers: all``.
     """
 
     source: str
@@ -38,6 +39,7 @@ class Slip:
     code: str
     line: int | None = None
     column: str | None = None
+    ledgers: str = ""
 
     @property
     def name(self) -> str:
@@ -50,7 +52,7 @@ def slips() -> list[Slip]:
     results = []
     for path in sorted(FOLDER.glob("*.yaml")):
         for entry in read_yaml(path.read_text(encoding="utf-8")).value:
-            texts = {key: entry[key] for key in ("file", "old", "new", "code")}
+            texts = {key: entry[key] for key in ("file", "old", "new", "code", "ledgers") if key in entry}
             line = int(entry["line"]) if "line" in entry else None
             slip = Slip(path.stem, entry.get("row", ""), **texts, line=line, column=entry.get("column"))
             results.append(slip)
@@ -117,16 +119,25 @@ def places(findings: list[Finding], slip: Slip) -> set[tuple[int | None, str | N
     return {(place.line, place.column) for place in of_code}
 
 
-@pytest.fixture(scope="module")
-def sample(tmp_path_factory: pytest.TempPathFactory) -> Sample:
-    root = copy_sample(tmp_path_factory.mktemp("slips") / "county")
+def sample_at(root: Path) -> Sample:
     config = load_config(root)
     require_valid_checks(config.catalogue)
     return Sample(root, config, walk_county(config), ReaderOfChanges(config))
 
 
+@pytest.fixture(scope="module")
+def whole_sample(tmp_path_factory: pytest.TempPathFactory) -> Sample:
+    return sample_at(copy_sample(tmp_path_factory.mktemp("whole")))
+
+
+@pytest.fixture(scope="module")
+def recent_sample(tmp_path_factory: pytest.TempPathFactory) -> Sample:
+    return sample_at(since_august(copy_sample(tmp_path_factory.mktemp("recent")), "2026Q1--farmland"))
+
+
 @pytest.mark.parametrize("slip", SLIPS, ids=lambda slip: slip.name)
-def test_a_slip_is_found_by_its_check_alone(slip: Slip, sample: Sample):
+def test_a_slip_is_found_by_its_check_alone(slip: Slip, whole_sample: Sample, recent_sample: Sample):
+    sample = whole_sample if slip.ledgers == "all" else recent_sample
     path = sample.root / slip.file
     text = path.read_text(encoding="utf-8")
     assert text.count(slip.old) >= 1, f"{slip.file} has no {slip.old!r}"
@@ -143,7 +154,7 @@ def test_a_slip_is_found_by_its_check_alone(slip: Slip, sample: Sample):
 
 
 def test_every_institution_has_a_slip_that_one_of_its_checks_finds():
-    institutions = load_config(chinese_sample()).institutions
+    institutions = sample_config().institutions
     by_row = {
         institution.row: [slip for slip in SLIPS if slip.row == str(institution.row)]
         for institution in institutions

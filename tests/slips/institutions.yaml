@@ -256,6 +256,7 @@
   old: "2025-12-05,2025-12-09,2025-12-24"
   new: "2025-12-15,2025-12-19,2026-01-09"
   code: publication-late
+  ledgers: all
   line: "3"
   column: 张贴起
 - row: "21"
@@ -263,6 +264,7 @@
   old: "2026-03-11,2026-03-13,2026-03-28"
   new: "2026-03-11,2026-03-13,2026-03-18"
   code: display-short
+  ledgers: all
   line: "9"
   column: 张贴止
 - row: "21"
@@ -270,6 +272,7 @@
   old: "通知公告,2025-12-22--insurance,1,公开"
   new: "通知公告,2025-12-23,1,公开,文书,村务监督委员会,2025-12-21,2025-12-23,2026-01-07,村委会公开栏,\n通知公告,2025-12-22--insurance,1,公开"
   code: register-stray
+  ledgers: all
   line: "4"
   column: 期间
 - row: "22"
