@@ -18,6 +18,7 @@ from tests.support.git.upgraded_counties import (
     released_aspects,
     site_changes,
     text,
+    upgrade_report,
     upgraded_county,
 )
 from tests.support.new_counties import QINGXI, init_county
@@ -191,7 +192,7 @@ def test_an_unconfirmed_list_shows_totals_and_upgrade_says_how_to_confirm_it(
 ):
     shown = text(english_county, "en/willow", "subsidy/2026Q3--hiv-support")
 
-    report = cunwu("upgrade", cwd=english_county).stdout
+    report = upgrade_report(english_county)
 
     assert "Only totals are published for this scheme." in shown
     assert "“Hiv support”" in report
