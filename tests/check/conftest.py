@@ -7,15 +7,14 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.checks.reused_config import quick_verdict
-from tests.support.counties import changed, county_at
+from tests.support.counties import changed, light_county_at, verdict_on
 
 VILLAGE = "content/dong/xi"
 
 
 @pytest.fixture
 def county(tmp_path: Path) -> Path:
-    return county_at(tmp_path)
+    return light_county_at(tmp_path)
 
 
 @pytest.fixture
@@ -24,6 +23,6 @@ def spoilt(county: Path) -> Callable[..., list[str]]:
 
     def spoil(file: str, *edits: tuple[str, str]) -> list[str]:
         changed(county, f"{VILLAGE}/{file}", *edits)
-        return [line.removeprefix(f"{VILLAGE}/") for line in quick_verdict(county).lines]
+        return [line.removeprefix(f"{VILLAGE}/") for line in verdict_on(county).lines]
 
     return spoil

@@ -9,9 +9,9 @@ import pytest
 
 from generator.core.values.resource import Resource
 from generator.read.formats.side_files import named_cells
-from tests.support.checks.reused_config import QuickCounty
 from tests.support.importer.habits import SEPTEMBER
 from tests.support.importer.outcomes import put, reported_codes
+from tests.support.pages.drawing import SmallCounty
 from tests.support.readers.committing import LIST, committed, errors_of, flows_of
 
 HEAD = "日期,摘要,收入,支出\n"
@@ -31,7 +31,7 @@ def full(day: str = "2026-10-04", description: str = "买纸", remark: str = "")
 
 
 def checked(root: Path, files: dict[str, str]) -> dict[str, Resource]:
-    county = QuickCounty(root)
+    county = SmallCounty(root)
     for stem, text in files.items():
         county.put(f"finance/{stem}.csv", text)
     return {resource.stem: resource for resource in county.book().checked_village.package.resources}
@@ -110,7 +110,7 @@ def test_a_list_of_persons_is_checked_without_quoting_it(rows: str, code: str):
     [("甲氏青松,1,200\n", "amount-split"), ('甲氏青松,301,"\n乙氏翠竹,250,"\n', "row-swallowed")],
 )
 def test_a_tally_is_checked_too(tmp_path: Path, rows: str, code: str):
-    county = QuickCounty(tmp_path)
+    county = SmallCounty(tmp_path)
     county.put("election/2026-02-09.csv", "姓名,得票,备注\n" + rows)
 
     (tally,) = county.book().checked_village.package.resources

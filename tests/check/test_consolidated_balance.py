@@ -25,9 +25,8 @@ from generator.render.village.home_money import home_money
 from generator.render.village.year.ledger_charts import balance_line
 from generator.render.village.year.ledger_year import ledger_years
 from generator.subjects.finance.totals import SIDES
-from tests.support.checks.reused_config import QuickCounty
 from tests.support.pages.answers import text_of
-from tests.support.pages.drawing import draw, file_at
+from tests.support.pages.drawing import SmallCounty, draw, file_at
 
 pytestmark = pytest.mark.slow
 
@@ -39,7 +38,7 @@ BANK = HEAD + "2026-11-01,上月结转,,,47000\n"
 
 
 def village_of(root: Path, files: dict[str, str]) -> VillageData:
-    county = QuickCounty(root)
+    county = SmallCounty(root)
     for path, text in files.items():
         county.put(path if "/" in path else f"finance/{path}.csv", text)
     return county.book(TODAY)

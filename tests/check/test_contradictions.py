@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.checks.reused_config import QuickCounty
+from tests.support.pages.drawing import SmallCounty
 from tests.support.readers.two_months import TODAY, log_as_published
 
 TALLY = """\
@@ -41,7 +41,7 @@ CASES = {
 }
 
 
-def errors(county: QuickCounty) -> list[str]:
+def errors(county: SmallCounty) -> list[str]:
     [record] = county.book(TODAY).checked_village.package.resources
     return [error.code for error in record.errors]
 
@@ -49,7 +49,7 @@ def errors(county: QuickCounty) -> list[str]:
 @pytest.mark.parametrize("code", CASES)
 def test_a_contradiction_is_an_error_until_a_remark_explains_it(tmp_path: Path, code: str):
     path, text, remark = CASES[code]
-    county = QuickCounty(tmp_path)
+    county = SmallCounty(tmp_path)
 
     county.put(path, text)
     assert errors(county) == code.split()[:1]
@@ -60,7 +60,7 @@ def test_a_contradiction_is_an_error_until_a_remark_explains_it(tmp_path: Path, 
 @pytest.mark.parametrize("code", CASES)
 def test_a_published_contradiction_stays_online(tmp_path: Path, code: str):
     path, text, _remark = CASES[code]
-    county = QuickCounty(tmp_path)
+    county = SmallCounty(tmp_path)
 
     log_as_published(county, {path: text})
 
@@ -68,7 +68,7 @@ def test_a_published_contradiction_stays_online(tmp_path: Path, code: str):
 
 
 def test_an_entry_of_the_month_before_is_not_doubted(tmp_path: Path):
-    county = QuickCounty(tmp_path)
+    county = SmallCounty(tmp_path)
 
     county.put("finance/2026-10.csv", LEDGER.replace("2025-10-20", "2026-09-20"))
 
@@ -79,7 +79,7 @@ def test_an_entry_of_the_month_before_is_not_doubted(tmp_path: Path):
     ("name", "codes"), [("2026-10-21", []), ("2026-10-22", ["date-outside"]), ("2026", [])]
 )
 def test_an_election_is_dated_within_a_month_of_its_name(tmp_path: Path, name: str, codes: list[str]):
-    county = QuickCounty(tmp_path)
+    county = SmallCounty(tmp_path)
 
     county.put(f"election/{name}.yaml", TALLY.replace("238", "510"))
 
@@ -88,7 +88,7 @@ def test_an_election_is_dated_within_a_month_of_its_name(tmp_path: Path, name: s
 
 @pytest.mark.parametrize("votes", [320, 321])
 def test_a_loser_needs_a_majority_to_raise_a_doubt(tmp_path: Path, votes: int):
-    county = QuickCounty(tmp_path)
+    county = SmallCounty(tmp_path)
 
     county.put("election/2026.yaml", VACANCY.replace("404", str(votes)))
 
@@ -96,7 +96,7 @@ def test_a_loser_needs_a_majority_to_raise_a_doubt(tmp_path: Path, votes: int):
 
 
 def test_a_closing_balance_proves_a_repeated_voucher(tmp_path: Path):
-    county = QuickCounty(tmp_path)
+    county = SmallCounty(tmp_path)
     header, *rows = VOUCHERS.replace("expense", "income").splitlines()
     lines = [header, "2026-10-01,,Opening balance,1000,", *rows, "2026-10-31,,Closing balance,1780,"]
 

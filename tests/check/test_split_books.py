@@ -12,7 +12,7 @@ from generator.check.cross_checks.village_books import Books
 from generator.render.data.ledger_summary import balance_of, by_period
 from generator.render.data.village_data import VillageData
 from generator.render.village.year.ledger_charts import in_yuan
-from tests.support.checks.reused_config import QuickCounty
+from tests.support.pages.drawing import SmallCounty
 
 TODAY = date(2027, 1, 15)
 HEAD = "日期,摘要,收入,支出,余额\n"
@@ -36,7 +36,7 @@ def bank(*rows: str) -> str:
 
 
 def village_with(root: Path, files: dict[str, str]) -> VillageData:
-    county = QuickCounty(root)
+    county = SmallCounty(root)
     for name, text in files.items():
         county.put(f"finance/{name}.csv", text)
     return county.book(TODAY)

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.checks.reused_config import QuickCounty
 from tests.support.pages.amendments import ARTICLES, HEAD, TODAY, amended, page_articles, rules_findings
+from tests.support.pages.drawing import SmallCounty
 
 KIND = "articles: [Be kind.]\n"
 PART = "# 村规民约\n\n通过日期：2026年11月18日\n\n第二条 婚宴不超过15桌。\n\n第三条 不得焚烧秸秆。\n"
@@ -16,11 +16,11 @@ LOST = f"adopted: 2026-11-18\nvotes_for: 12\nvotes_against: 48\n{KIND}"
 
 
 @pytest.fixture
-def county(tmp_path: Path) -> QuickCounty:
-    return QuickCounty(tmp_path)
+def county(tmp_path: Path) -> SmallCounty:
+    return SmallCounty(tmp_path)
 
 
-def errors_of(county: QuickCounty, text: str, suffix: str = "yaml") -> list[str]:
+def errors_of(county: SmallCounty, text: str, suffix: str = "yaml") -> list[str]:
     county.put(f"village_rules/2026.{suffix}", text)
     (rules,) = county.book(TODAY).items["village_rules"]
     return [error.code for error in rules.errors]
@@ -40,11 +40,11 @@ def errors_of(county: QuickCounty, text: str, suffix: str = "yaml") -> list[str]
         (f"title: Village rules (draft)\nremarks: Rejected by 48 votes to 12.\n{KIND}", []),
     ],
 )
-def test_the_last_vote_on_a_text_has_more_for_than_against(county: QuickCounty, text: str, errors: list[str]):
+def test_the_last_vote_on_a_text_has_more_for_than_against(county: SmallCounty, text: str, errors: list[str]):
     assert errors_of(county, text) == errors
 
 
-def test_an_amendment_that_was_voted_down_changes_nothing(county: QuickCounty):
+def test_an_amendment_that_was_voted_down_changes_nothing(county: SmallCounty):
     village = amended(county, f"{HEAD}votes_for: 12\nvotes_against: 48\nrepeal: [1]")
 
     assert rules_findings(village) == ["vote-lost"]
@@ -72,7 +72,7 @@ def test_an_amendment_that_was_voted_down_changes_nothing(county: QuickCounty):
         ("md", f"{STRUCK.replace('~~20~~', '')}\n~~~~~~\n\nArticle 3 Repealed\n\n~~~~~~\n", []),
     ],
 )
-def test_struck_out_words_are_asked_about(county: QuickCounty, suffix: str, text: str, errors: list[str]):
+def test_struck_out_words_are_asked_about(county: SmallCounty, suffix: str, text: str, errors: list[str]):
     assert errors_of(county, text, suffix) == errors
 
 
@@ -80,21 +80,21 @@ def test_struck_out_words_are_asked_about(county: QuickCounty, suffix: str, text
     ("text", "errors"),
     [(PART, ["articles-missing"]), (PART.replace("\n\n", "\n\n取代：-\n\n", 1), [])],
 )
-def test_a_first_text_begins_with_its_first_article(county: QuickCounty, text: str, errors: list[str]):
+def test_a_first_text_begins_with_its_first_article(county: SmallCounty, text: str, errors: list[str]):
     assert errors_of(county, text, "md") == errors
 
 
 @pytest.mark.parametrize(
     ("line", "codes"), [("", ["edition-unclear"]), ("修改对象：2026-07-20", []), ("取代：2026-07-20", [])]
 )
-def test_a_later_text_without_its_first_article_says_what_it_is(county: QuickCounty, line: str, codes):
+def test_a_later_text_without_its_first_article_says_what_it_is(county: SmallCounty, line: str, codes):
     village = amended(county, PART.replace("村规民约", f"部分条文\n\n{line}"), "md")
 
     assert rules_findings(village) == codes
 
 
 @pytest.mark.parametrize(("suffix", "text"), [("yaml", LOST), ("md", STRUCK), ("md", PART)])
-def test_a_published_text_stays_online_with_a_note(county: QuickCounty, suffix: str, text: str):
+def test_a_published_text_stays_online_with_a_note(county: SmallCounty, suffix: str, text: str):
     county.put(f"village_rules/2026.{suffix}", text)
     county.log_as_published(f"village_rules/2026.{suffix}")
 

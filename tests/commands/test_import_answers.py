@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.cli import cunwu
-from tests.support.counties import county_at
+from tests.support.counties import light_county_at
 from tests.support.importer.making import xlsx
 
 HEADING = ["日期", "摘要", "主体", "账户", "收入", "支出"]
@@ -17,7 +17,7 @@ MARCH = "content/dong/xi/finance/2026-03.csv"
 
 @pytest.fixture
 def root(tmp_path: Path) -> Path:
-    return county_at(tmp_path / "county")
+    return light_county_at(tmp_path / "county")
 
 
 def month(folder: Path, number: int, *payments: tuple[str, int]) -> Path:

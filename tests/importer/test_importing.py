@@ -14,7 +14,7 @@ from generator.core.values.finding import SetupError
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_results import ImportReport
 from generator.importer.import_tables import import_tables
-from tests.support.counties import county_at
+from tests.support.counties import light_county_at
 from tests.support.importer.making import HEADING, changed, identity, mobile, with_column, xlsx
 
 MARCH = "content/dong/xi/finance/2026-03.csv"
@@ -52,7 +52,7 @@ LIST = [
 
 @pytest.fixture
 def root(tmp_path: Path) -> Path:
-    return county_at(tmp_path / "county")
+    return light_county_at(tmp_path / "county")
 
 
 def put(root: Path, *contents: bytes, name: str = "账.xlsx", **wishes: object) -> ImportReport:

@@ -18,7 +18,7 @@ from generator.publish.expire_lists import (
     expire_lists,
 )
 from generator.read.folders.find_files import walk_county
-from tests.support.counties import changed, county_at, verdict_on, written
+from tests.support.counties import changed, light_county_at, verdict_on, written
 
 LIST = Path("content_private/dong/xi/subsidy/2025Q4--elderly.csv")
 SALT = LIST.with_suffix(".salt")
@@ -46,7 +46,7 @@ def expire(root: Path, day: str) -> list[DeletedList]:
 @pytest.fixture
 def root(tmp_path: Path) -> Path:
     """Return a county with one list, which hung from 10 to 25 January 2026 and is sealed."""
-    return county_at(tmp_path)
+    return light_county_at(tmp_path)
 
 
 def test_a_list_that_is_sealed_as_it_stands_is_left_alone(root: Path):

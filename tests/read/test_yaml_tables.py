@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from generator.core.values.resource import Resource
-from tests.support.counties import county_at, verdict_on, written
+from tests.support.counties import light_county_at, verdict_on, written
 from tests.support.yaml_tables import converted
 
 FINANCE = "content/dong/xi/finance"
@@ -26,7 +26,7 @@ expenses:
 
 @pytest.fixture
 def root(tmp_path: Path) -> Path:
-    return county_at(tmp_path)
+    return light_county_at(tmp_path)
 
 
 def ledgers(root: Path) -> dict[str, Resource]:

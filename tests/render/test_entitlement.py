@@ -13,6 +13,7 @@ from generator.core.language import use_language
 from generator.core.values.finding import SetupError
 from generator.render.templating.own_assets import PACKAGE_THEME
 from generator.render.village.entitlement.calculator import calculator_script
+from tests.support.counties import with_copied_schemas
 from tests.support.pages.drawing import SmallCounty, draw, open_village, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.sample import ROOT
@@ -77,7 +78,7 @@ def test_next_year_s_standard_does_not_replace_this_year_s(county: SmallCounty):
 def test_a_wrong_declaration_is_one_set_up_error(
     county: SmallCounty, name: str, old: str, new: str, key: str
 ):
-    path = county.root / f"schemas/{name}.yaml"
+    path = with_copied_schemas(county.root) / f"schemas/{name}.yaml"
     text = path.read_text("utf-8")
     path.unlink()
     path.write_text(text.replace(old, new), "utf-8")

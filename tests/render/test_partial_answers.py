@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from generator.render.answers.village_answers import item_answers, village_answers
+from tests.support.counties import with_copied_schemas
 from tests.support.pages.drawing import LEDGER, SmallCounty
 
 VOTE = """\
@@ -47,7 +48,7 @@ def test_search_does_not_name_a_head_who_was_recalled(county: SmallCounty, yes: 
 
 
 def test_a_sentence_about_fewer_households_says_how_many(county: SmallCounty):
-    schema = county.root / "schemas/welfare_list.yaml"
+    schema = with_copied_schemas(county.root) / "schemas/welfare_list.yaml"
     custom_sentence = (
         '      also:\n        - {where: {类别: [低保], 单位: [月]}, say: "按月发了 {金额:sum}。"}\n'
     )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from datetime import date
@@ -13,6 +14,8 @@ from generator.check.cross_checks.parties import party_findings
 from generator.check.registry import require_valid_checks
 from generator.check.succession import succession_findings, successions
 from generator.core.config.county_config import CountyConfig, load_config
+from generator.core.config.engine_version import LOCK
+from generator.core.config.rule_files import BUILT_IN_KEY, RULE_FOLDERS
 from generator.core.config.strict_yaml.yaml_document import read_yaml
 from generator.core.values.finding import Finding
 from generator.core.values.resource import Package
@@ -21,6 +24,7 @@ from generator.read.package_reader import PackageReader
 from generator.read.village_receipts import read_with_receipts
 from tests.support.chinese_sample import chinese_sample
 from tests.support.copies import lay
+from tests.support.reused_config import config_of
 
 ROOT = Path(__file__).parents[2]
 EXAMPLES = ROOT / "tests" / "examples"
@@ -57,9 +61,25 @@ def line_of(finding: Finding) -> str:
 
 def county_at(folder: Path, *overlays: Path) -> Path:
     """Return ``folder`` as a county root: the repository's promises, the base, the overlays over it."""
-    for part in ("schemas", "site_config/profiles"):
-        lay(chinese_sample() / part, folder / part)
-    return with_examples(folder, *overlays)
+    return with_examples(with_copied_schemas(folder), *overlays)
+
+
+def light_county_at(folder: Path, *overlays: Path) -> Path:
+    """Do what ``county_at`` does without copying the built-in schemas, for a test that edits none of them."""
+    return with_examples(with_built_in_schemas(folder), *overlays)
+
+
+def with_built_in_schemas(root: Path) -> Path:
+    """Return ``root`` as a county that takes the schemas and profiles that it lacks from the program."""
+    return written(root, LOCK, json.dumps({BUILT_IN_KEY: True}))
+
+
+def with_copied_schemas(root: Path) -> Path:
+    """Return ``root`` as a county with a copy of every built-in schema and profile, to edit or delete."""
+    (root / LOCK).unlink(missing_ok=True)
+    for part in RULE_FOLDERS:
+        lay(chinese_sample() / part, root / part)
+    return root
 
 
 def with_examples(folder: Path, *overlays: Path) -> Path:
@@ -131,7 +151,7 @@ def written(root: Path, file: str, text: str) -> Path:
 
 def verdict_on(root: Path, as_of: date = AS_OF) -> Verdict:
     """Return what ``check`` finds in the county at ``root``; raises SetupError."""
-    return verdict_with(load_config(root), as_of)
+    return verdict_with(config_of(root), as_of)
 
 
 def verdict_with(config: CountyConfig, as_of: date) -> Verdict:

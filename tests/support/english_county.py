@@ -7,6 +7,7 @@ from pathlib import Path
 from tests.support.cli import cunwu
 from tests.support.git.repositories import Repo
 from tests.support.languages import speak
+from tests.support.new_counties import init_county
 
 VILLAGE = "content/qingxi/qingshi"
 AUTHOR = ("--author", "Clerk <clerk@example.invalid>")
@@ -40,8 +41,7 @@ class EnglishCounty(Repo):
 
     def __init__(self, folder: Path) -> None:
         county = ("--code", "999900", "--name", "Demo County", "--township", "Qingxi=999901000000")
-        assert cunwu("init", folder / "county", "--english", *county).returncode == 0
-        super().__init__(folder / "county")
+        super().__init__(init_county(folder / "county", "--english", *county))
         self.git("config", "core.hooksPath", "none")
         self.run("new-village", "qingxi", "qingshi", "Qingshi", "999901201000", "--commit")
 

@@ -20,7 +20,7 @@ from generator.audit.flags.evidence.bank_statements import (
 from generator.check.bank_marks.lines import BankError, Override
 from tests.support.bank import PERSON, export, export_rows
 from tests.support.cli import cunwu
-from tests.support.counties import county_at
+from tests.support.counties import light_county_at
 from tests.support.flags.bank_village import OPENING, Village
 from tests.support.flags.books import raised
 
@@ -234,7 +234,7 @@ def test_money_that_was_elsewhere_for_a_while_is_a_gap(tmp_path, rule, entries, 
 
 
 def test_the_command_stores_an_explanation_as_the_auditor_s(apart):
-    county_at(apart.root)
+    light_county_at(apart.root)
     # The titles of these records name the example's village, and the ledger's village has another name.
     for item in ("election", "village_rules"):
         shutil.rmtree(apart.root / "content/dong/xi" / item)

@@ -13,8 +13,7 @@ from generator.core.values.finding import Finding
 from generator.core.values.period import Period
 from generator.core.values.resource import PrivateList, Resource
 from tests.support.checks.ledgers import BANK, CASH, GROUP, file_of, ledger
-from tests.support.checks.reused_config import quick_verdict
-from tests.support.counties import changed, written
+from tests.support.counties import changed, verdict_on, written
 
 
 def continuity_findings(resources: list[Resource], *nil: str) -> list[str]:
@@ -169,12 +168,12 @@ def test_a_month_that_starts_from_another_balance_is_held_back_and_the_next_is_n
     written(county, f"{village}/finance/2026-03.csv", f"{header}\n{rows}")
     changed(county, f"{village}/finance/2026-02.csv", ("250.00", "260.00"), ("150.00", "160.00"))
 
-    assert quick_verdict(county).held_back == [f"{village}/finance/2026-02.csv"]
+    assert verdict_on(county).held_back == [f"{village}/finance/2026-02.csv"]
 
     # Declared 本期无 in the register, the month carries what January closed with.
     (county / village / "finance/2026-02.csv").unlink()
     changed(county, f"{village}/publications.csv", ("2026-02,1,公开", "2026-02,1,本期无"))
-    assert quick_verdict(county).held_back == [f"{village}/finance/2026-03.csv"]
+    assert verdict_on(county).held_back == [f"{village}/finance/2026-03.csv"]
 
 
 def test_claims_and_gifts_do_not_vanish_either():

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.checks.reused_config import QuickCounty
 from tests.support.pages.answers import text_of
+from tests.support.pages.drawing import SmallCounty
 
 pytestmark = pytest.mark.slow
 
@@ -19,7 +19,7 @@ LEDGER = "日期,摘要,账户,收入,支出\n2026-03-10,存款利息,银行,30,
     ("old", "new", "error"), [("530", "350", ("row-copied", 2)), ("银行", "现金", ("book-repeated", None))]
 )
 def test_a_second_file_repeats_no_entry_of_the_same_book(tmp_path: Path, old, new, error):
-    county = QuickCounty(tmp_path)
+    county = SmallCounty(tmp_path)
     county.put("finance/2026-03.csv", LEDGER)
     county.put("finance/2026-03--2.csv", LEDGER.replace(old, new))
 
@@ -43,7 +43,7 @@ OCTOBER = f"{HEADER}2026-10-01,Opening balance,52000,\n2026-10-08,Rent,8000,\n20
     ],
 )
 def test_an_entry_is_in_one_period_only(tmp_path: Path, month: str, description: str, errors):
-    county = QuickCounty(tmp_path)
+    county = SmallCounty(tmp_path)
     october = OCTOBER.replace("\n", ",\n").replace("expense,", "expense,remarks")
     county.put("finance/2026-10.csv", f"{october}2026-{month}-02,Canal repair,,3200,Paid later\n")
     county.put(f"finance/2026-{month}.csv", f'{HEADER}2026-{month}-02,"{description}",,3200\n')
@@ -55,7 +55,7 @@ def test_an_entry_is_in_one_period_only(tmp_path: Path, month: str, description:
 
 
 def test_an_entry_that_is_added_to_an_earlier_period_stops_that_file(tmp_path: Path):
-    county = QuickCounty(tmp_path)
+    county = SmallCounty(tmp_path)
     county.put("finance/2026-11.csv", f"{HEADER}2026-11-02,Canal repair,,3200\n")
     county.log_as_published("finance/2026-11.csv")
     county.put("finance/2026-10.csv", f"{OCTOBER}2026-11-02,Canal repair,,3200\n")

@@ -17,8 +17,7 @@ from generator.check.check_village import check_village
 from generator.check.figures import money
 from generator.read.tables.csv_file import read_csv
 from generator.read.tables.table_reader import TableReader
-from tests.support.checks.reused_config import quick_verdict
-from tests.support.counties import AS_OF, changed, sample_packages, written
+from tests.support.counties import AS_OF, changed, sample_packages, verdict_on, written
 from tests.support.hypothesis_examples import scaled
 
 Spoil = Callable[..., list[str]]
@@ -71,16 +70,16 @@ disclosure:
     written(county, "content/dong/xi/pool/2025.csv", "账户,期初,增,减,期末\n甲,1,2,0,3\n乙,5,0,1,5\n")
     written(county, "content/dong/xi/pool/2026.csv", "账户,期初,增,减,期末\n甲,4,2,0,6\n乙,5,,,5\n")
 
-    verdict = quick_verdict(county)
+    verdict = verdict_on(county)
 
     assert [line for line in verdict.lines if "pool" in line and "publication" not in line] == [
         "content/dong/xi/pool/2025.csv:3:期末:period-balance",
     ]
     changed(county, "content/dong/xi/pool/2025.csv", ("乙,5,0,1,5", "乙,5,0,0,5"))
-    assert [line for line in quick_verdict(county).lines if "publication" not in line] == [
+    assert [line for line in verdict_on(county).lines if "publication" not in line] == [
         "content/dong/xi/pool/2026.csv:2:期初:continuity",
     ]
-    pool = quick_verdict(county).checked_villages["xi"].package.of_item("pool")[0]
+    pool = verdict_on(county).checked_villages["xi"].package.of_item("pool")[0]
     assert [flow.closing for flow in PeriodBalance(by=("账户",)).flows(pool.table)] == [3, 5]
 
 
@@ -120,7 +119,7 @@ def test_an_amount_is_the_exact_product_rounded_half_up(county: Path, row: str, 
     (county / file.replace("_private", "").replace(".csv", ".sealed.yaml")).unlink()
 
     expected = f"{file}:::seal-missing" if holds else f"{file}:2:金额:product"
-    assert quick_verdict(county).lines == [expected]
+    assert verdict_on(county).lines == [expected]
 
 
 @given(seed=st.integers(0, 2**32))

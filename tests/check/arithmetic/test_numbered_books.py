@@ -11,7 +11,7 @@ from generator.core.config.county_config import load_config
 from generator.importer.import_options import ImportOptions
 from generator.importer.import_tables import import_tables
 from generator.importer.recognise.table_identity import GivenIdentity
-from tests.support.checks.reused_config import QuickCounty
+from tests.support.pages.drawing import SmallCounty
 
 TODAY = date(2027, 1, 15)
 # The column, two names that differ only by a number, and what pages call the second.
@@ -33,7 +33,7 @@ def september(column: str, first: str, second: str) -> str:
 
 
 def october_of(root: Path, earlier: str, later: str):
-    county = QuickCounty(root)
+    county = SmallCounty(root)
     county.put("finance/2026-09.csv", earlier)
     county.put("finance/2026-10.csv", later)
     return county.book(TODAY).checked_village.package.of_item("finance")[-1]
@@ -74,7 +74,7 @@ def test_a_new_number_continues_an_account_only_with_its_balance(tmp_path: Path,
 
 
 def test_the_second_account_alone_is_asked_about_in_an_import(tmp_path: Path):
-    county = QuickCounty(tmp_path)
+    county = SmallCounty(tmp_path)
     county.put("finance/2026-09.csv", september("account", "Bank", "Bank(2)"))
     village = county.book(TODAY).village
     sheet = "date,account,description,income,expense\n2026-10-20,Bank 5678,Stamps,,70\n"

@@ -11,7 +11,7 @@ import pytest
 from generator.check.arithmetic.balances import flows_of
 from generator.core.values.publication_log import NAME, START, LogEntry, LogKind
 from generator.core.values.resource import Resource
-from tests.support.checks.reused_config import QuickCounty
+from tests.support.pages.drawing import SmallCounty
 
 TODAY = date(2027, 1, 15)
 FOLDER = "content/yunxi/liuhe"
@@ -26,7 +26,7 @@ def unnamed(balance: int) -> str:
     return f"日期,摘要,收入,支出,余额\n10-1,上月结转,,,{balance}\n"
 
 
-def ledgers_of(county: QuickCounty, files: dict[str, str]) -> list[Resource]:
+def ledgers_of(county: SmallCounty, files: dict[str, str]) -> list[Resource]:
     for name, text in files.items():
         county.put(f"finance/{name}.csv", text)
     return list(county.book(TODAY).checked_village.package.of_item("finance"))
@@ -43,7 +43,7 @@ def test_two_files_whose_groups_share_a_number_are_two_books(tmp_path: Path):
         "2026年10月南一组": unnamed(5),
     }
 
-    assert owners(ledgers_of(QuickCounty(tmp_path), files)) == {"东一组": 700, "西一组": 40, "南一组": 5}
+    assert owners(ledgers_of(SmallCounty(tmp_path), files)) == {"东一组": 700, "西一组": 40, "南一组": 5}
 
 
 @pytest.mark.parametrize(
@@ -62,7 +62,7 @@ def test_two_files_whose_groups_share_a_number_are_two_books(tmp_path: Path):
 def test_only_the_balance_proves_that_a_whole_name_continues_a_short_one(
     tmp_path: Path, november: str, errors: list[str]
 ):
-    ledgers = ledgers_of(QuickCounty(tmp_path), {"2026-10": opened(10, 三组=900), "2026-11": november})
+    ledgers = ledgers_of(SmallCounty(tmp_path), {"2026-10": opened(10, 三组=900), "2026-11": november})
 
     assert [error.code for error in ledgers[-1].errors] == errors
 
@@ -70,7 +70,7 @@ def test_only_the_balance_proves_that_a_whole_name_continues_a_short_one(
 def test_a_proved_continuation_gets_no_warning_about_its_balance(tmp_path: Path):
     files = {"2026-10": opened(10, 三组=900), "2026-11": opened(11, 东三组=900)}
 
-    ledgers = ledgers_of(QuickCounty(tmp_path), files)
+    ledgers = ledgers_of(SmallCounty(tmp_path), files)
 
     assert [finding.code for finding in ledgers[-1].findings if finding.code.startswith("balance")] == []
 
@@ -79,11 +79,11 @@ def test_a_group_that_starts_after_the_continuation_is_not_asked_about(tmp_path:
     files = {"2026-10": opened(10, 三组=900), "2026-11": opened(11, 东三组=900)}
     files["2026-12"] = opened(12, 东三组=900, 西三组=55)
 
-    assert not ledgers_of(QuickCounty(tmp_path), files)[-1].errors
+    assert not ledgers_of(SmallCounty(tmp_path), files)[-1].errors
 
 
 def test_a_published_file_keeps_its_address_and_its_short_name(tmp_path: Path):
-    county = QuickCounty(tmp_path)
+    county = SmallCounty(tmp_path)
     published = {"finance/2026-10.csv": unnamed(8000), "finance/2026-10--book-group-3.csv": unnamed(700)}
     changes = {
         f"{FOLDER}/{name}": hashlib.sha256(text.encode()).hexdigest() for name, text in published.items()

@@ -8,9 +8,8 @@ import pytest
 
 from generator.check.registry import check_resource
 from tests.support.checks.ledgers import file_of
-from tests.support.checks.reused_config import quick_verdict
 from tests.support.checks.small import context_of
-from tests.support.counties import changed
+from tests.support.counties import changed, verdict_on
 
 OPENING = "001,2026-02-01,,上月结转,村集体,银行,上月结转,,,100.00,"
 
@@ -54,7 +53,7 @@ def test_every_amount_stands_where_its_category_says(row: str, expected: list[st
 def test_a_published_table_is_not_held_back_for_a_category(county: Path):
     changed(county, "content/dong/xi/finance/2026-02.csv", ("租赁收入", "其他支出"))
 
-    verdict = quick_verdict(county)
+    verdict = verdict_on(county)
 
     assert [finding.message for finding in verdict.findings] == ["收入 1,800.00 的类别是「其他支出」"]
     assert verdict.held_back == []

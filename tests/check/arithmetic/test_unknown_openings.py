@@ -7,8 +7,7 @@ import shutil
 import pytest
 
 from generator.check.arithmetic.balances import flows_of
-from tests.support.checks.reused_config import quick_verdict
-from tests.support.counties import county_at, lean, written
+from tests.support.counties import county_at, lean, verdict_on, written
 
 FOLDER = "content/dong/xi/finance"
 OPENING, PAPER, WATER = "上月结转,银行,900,", "买纸,银行,,50", "付水费,银行,,7"
@@ -63,7 +62,7 @@ def test_a_balance_is_given_only_where_it_follows(tmp_path, months, closings, fi
         lines = ["日期,摘要,账户,收入,支出", *(f"2025-0{month}-01,{row}" for row in rows), ""]
         written(root, f"{FOLDER}/2025-0{month}.csv", "\n".join(lines))
 
-    package = quick_verdict(root).checked_villages["xi"].package
+    package = verdict_on(root).checked_villages["xi"].package
 
     ledgers = {resource.period.start.month: resource for resource in package.of_item("finance")}
     shown = {month: flows_of(ledger) for month, ledger in ledgers.items() if not ledger.is_held_back}
@@ -82,6 +81,6 @@ def test_a_book_that_begins_late_with_its_largest_receipt_may_begin_with_its_ope
     rows = f"2025-01-03,{first},\n2025-01-08,收租金,800,\n"
     written(root, f"{FOLDER}/2025-01.csv", f"日期,摘要,收入,支出\n{rows}")
 
-    (ledger,) = quick_verdict(root).checked_villages["xi"].package.of_item("finance")
+    (ledger,) = verdict_on(root).checked_villages["xi"].package.of_item("finance")
 
     assert [finding.code for finding in ledger.findings] == codes

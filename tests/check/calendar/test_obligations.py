@@ -14,8 +14,7 @@ from generator.core.config.county_config import load_config
 from generator.core.values.resource import Package, Resource
 from generator.core.values.table import Table
 from generator.render.parts.status_badges import note_of
-from tests.support.checks.reused_config import quick_verdict
-from tests.support.counties import changed, county_at, sample_packages, written
+from tests.support.counties import changed, county_at, sample_packages, verdict_on, written
 
 REGISTER = "content/dong/xi/publications.csv"
 LEDGER = "财务收支,2026-01,1,公开,报账员,村务监督委员会,2026-02-09,2026-02-10,2026-02-25,村委会公开栏,"
@@ -26,7 +25,7 @@ NO_DAYS_OF_ITS_OWN = ("site_config/county.yaml", ("profile: chongqing", "profile
 
 def duty_of(root: Path, item: str, period: str, *, on: str, slug: str = "xi") -> Obligation | None:
     """Return the duty for an item and period as it stands on a day."""
-    for obligation in quick_verdict(root, date.fromisoformat(on)).checked_villages[slug].obligations:
+    for obligation in verdict_on(root, date.fromisoformat(on)).checked_villages[slug].obligations:
         if (obligation.item.name, obligation.period.text) == (item, period):
             return obligation
     return None
@@ -94,7 +93,7 @@ def test_a_community_is_never_late_nor_overdue_where_the_province_rules_for_vill
     changed(root, REGISTER, ("2026-02-10,2026-02-25", "2026-03-01,2026-03-25"))
 
     for day in ("2026-03-10", "2026-06-01", "2027-01-01"):
-        verdict = quick_verdict(root, date.fromisoformat(day))
+        verdict = verdict_on(root, date.fromisoformat(day))
         assert not {obligation.state for obligation in verdict.checked_villages["xi"].obligations} & {
             "late",
             "overdue",
@@ -134,7 +133,7 @@ def test_a_closed_village_owes_what_ended_in_its_lifetime_and_no_more(
         county_at(tmp_path), "content/dong/xi/village.yaml", ("kind:", f'valid_to: "{valid_to}"\nkind:')
     )
 
-    obligations = quick_verdict(root, date(2027, 1, 1)).checked_villages["xi"].obligations
+    obligations = verdict_on(root, date(2027, 1, 1)).checked_villages["xi"].obligations
 
     assert (
         max(obligation.period.text for obligation in obligations if obligation.item.name == "finance") == last
@@ -145,7 +144,7 @@ def test_a_new_village_owes_from_its_first_full_period(tmp_path: Path):
     village = 'slug: he\nname: 河村\ncode: "999901202000"\nkind: village\nvalid_from: "2026-01-02"\n'
     root = written(county_at(tmp_path), "content/dong/he/village.yaml", village)
 
-    obligations = quick_verdict(root, date(2026, 4, 10)).checked_villages["he"].obligations
+    obligations = verdict_on(root, date(2026, 4, 10)).checked_villages["he"].obligations
 
     assert sorted((obligation.item.name, obligation.period.text) for obligation in obligations) == [
         ("finance", "2026-02"),
@@ -167,7 +166,7 @@ def test_a_new_village_owes_records_only_from_its_start(tmp_path: Path, file: st
     if file:
         written(root, f"content/dong/he/{file}", "日期,摘要,收入,支出\n2026-02-01,期初余额,100,\n")
 
-    obligations = quick_verdict(root, date(2026, 5, 20)).checked_villages["he"].obligations
+    obligations = verdict_on(root, date(2026, 5, 20)).checked_villages["he"].obligations
 
     missing = [obligation.period.text for obligation in obligations if obligation.resource is None]
     assert sorted(missing) == owed
@@ -177,7 +176,7 @@ def test_a_village_that_was_added_later_owes_a_statement_of_its_earlier_ledgers(
     village = 'slug: he\nname: 河村\ncode: "999901202000"\nkind: village\nadded_on: "2026-04-20"\n'
     root = written(county_at(tmp_path), "content/dong/he/village.yaml", village)
     written(root, "content/dong/he/finance/2026-01.csv", "日期,摘要,收入,支出\n2026-01-01,期初余额,100,\n")
-    checked = quick_verdict(root, date(2026, 5, 20)).checked_villages["he"]
+    checked = verdict_on(root, date(2026, 5, 20)).checked_villages["he"]
 
     assert first_owed_day(checked.package, load_config(root), "finance_summary") == date(2026, 1, 1)
 
@@ -259,7 +258,7 @@ def test_the_latest_posting_counts_and_its_line_is_named(tmp_path: Path):
     later = LEDGER.replace(",1,公开", ",2,更正").replace("2026-02-10,2026-02-25", "2026-02-28,2026-03-02")
     written(root, REGISTER, (root / REGISTER).read_text(encoding="utf-8") + later + "\n")
 
-    assert quick_verdict(root).lines == [f"{REGISTER}:9:张贴止:display-short"]
+    assert verdict_on(root).lines == [f"{REGISTER}:9:张贴止:display-short"]
     obligation = duty_of(root, "finance", "2026-01", on="2026-02-27")
     assert obligation is not None
     assert obligation.display is not None

@@ -12,8 +12,7 @@ from generator.core.config.county_config import load_config
 from generator.core.values.period import Period
 from generator.render.data.lookups.guides_in_force import guides_in_force
 from generator.render.portal.dictionary_pages import check_descriptions
-from tests.support.checks.reused_config import quick_verdict
-from tests.support.counties import changed, sample_config, sample_packages
+from tests.support.counties import changed, sample_config, sample_packages, verdict_on, with_copied_schemas
 
 ELECTION = "content/dong/xi/election/2026-02-08.yaml"
 COMMUNITY = ("content/dong/xi/village.yaml", ("kind: village", "kind: community"))
@@ -21,7 +20,7 @@ LATE = ("类型: 换届", '类型: 换届\n结果公布日: "2026-02-20"')
 
 
 def codes_of(root: Path) -> set[str]:
-    return {finding.code for finding in quick_verdict(root).findings if finding.place.file == ELECTION}
+    return {finding.code for finding in verdict_on(root).findings if finding.place.file == ELECTION}
 
 
 @pytest.mark.parametrize(
@@ -38,7 +37,7 @@ def test_a_community_elects_no_relatives_and_tells_the_result_at_once(
 
 def test_an_older_copy_of_the_acts_may_lack_an_article_that_a_check_knows(county: Path):
     changed(changed(county, *COMMUNITY), ELECTION, LATE)
-    changed(county, "schemas/law/RC25.yaml", ('  "19-result"', '  # "19-result"'))
+    changed(with_copied_schemas(county), "schemas/law/RC25.yaml", ('  "19-result"', '  # "19-result"'))
     config = load_config(county)
 
     assert codes_of(county) == set()

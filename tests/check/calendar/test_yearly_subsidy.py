@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from generator.check.calendar.obligations import missing_periods
-from tests.support.checks.reused_config import QuickCounty
+from tests.support.pages.drawing import SmallCounty
 
 LIST = "编号,组,户主,数量,单位,标准,金额,备注\n001,一组,田某甲,5.00,亩,100.00,500.00,\n"
 AFTER_THE_YEAR = date(2027, 3, 1)
@@ -27,7 +27,7 @@ AFTER_THE_YEAR = date(2027, 3, 1)
 def test_a_yearly_list_covers_quarters_unless_quarterly_lists_exist(
     tmp_path: Path, stems: tuple[str, ...], missing: list[str]
 ):
-    county = QuickCounty(tmp_path)
+    county = SmallCounty(tmp_path)
     for stem in stems:
         county.put_private(f"subsidy/{stem}.csv", LIST)
     book = county.book(AFTER_THE_YEAR)

@@ -7,8 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.checks.reused_config import quick_verdict
-from tests.support.counties import EXAMPLES, changed, county_at
+from tests.support.counties import EXAMPLES, changed, light_county_at, verdict_on
 
 ELECTION = "content/dong/xi/election/2026-02-08.yaml"
 FULL = EXAMPLES / "good" / "election-with-every-column"
@@ -20,11 +19,11 @@ def elected(tmp_path: Path) -> Callable[..., list[str]]:
     """Return a function that edits an election with every column and returns codes and columns found."""
 
     def elect(*edits: tuple[str, str], zhejiang: bool = False) -> list[str]:
-        root = county_at(tmp_path, FULL)
+        root = light_county_at(tmp_path, FULL)
         changed(root, ELECTION, *edits)
         if zhejiang:
             changed(root, "site_config/county.yaml", IN_ZHEJIANG)
-        findings = [finding for finding in quick_verdict(root).findings if finding.place.file == ELECTION]
+        findings = [finding for finding in verdict_on(root).findings if finding.place.file == ELECTION]
         return [f"{finding.place.column}:{finding.code}" for finding in findings]
 
     return elect
@@ -184,7 +183,7 @@ def test_a_candidate_has_left_the_election_committee(
 
 @pytest.mark.parametrize(("votes", "codes"), [(10, []), (25, ["elected-not-top"])])
 def test_groups_that_vote_separately_are_ranked_separately(tmp_path: Path, votes: int, codes: list[str]):
-    root = county_at(tmp_path)
+    root = light_county_at(tmp_path)
     path = "content/dong/xi/election/2026-03-01.csv"
     (root / path).parent.mkdir(exist_ok=True)
     (root / path).write_text(
@@ -196,6 +195,6 @@ def test_groups_that_vote_separately_are_ranked_separately(tmp_path: Path, votes
         encoding="utf-8",
     )
 
-    finding_codes = [finding.code for finding in quick_verdict(root).findings if finding.place.file == path]
+    finding_codes = [finding.code for finding in verdict_on(root).findings if finding.place.file == path]
 
     assert [code for code in finding_codes if code.startswith("elected-")] == codes

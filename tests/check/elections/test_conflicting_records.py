@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.checks.reused_config import QuickCounty
+from tests.support.pages.drawing import SmallCounty
 
 FIRST = "election/2026-09-20.csv"
 SECOND = "election/2026-09-20--2.csv"
@@ -16,14 +16,14 @@ OTHERS = TALLY.replace("Ann", "Cal").replace("Ben", "Dee")
 CODES = ("election-conflict", "shown-error")
 
 
-def conflicts(county: QuickCounty) -> list[list[str]]:
+def conflicts(county: SmallCounty) -> list[list[str]]:
     records = county.book().items["election"]
     return [[finding.code for finding in record.findings if finding.code in CODES] for record in records]
 
 
 @pytest.fixture
-def county(tmp_path: Path) -> QuickCounty:
-    small = QuickCounty(tmp_path)
+def county(tmp_path: Path) -> SmallCounty:
+    small = SmallCounty(tmp_path)
     small.put(FIRST, TALLY)
     return small
 
@@ -39,7 +39,7 @@ def county(tmp_path: Path) -> QuickCounty:
         "姓名,职务,结果\nBen,主任,当选\n",
     ],
 )
-def test_both_of_two_new_records_that_disagree_are_stopped(county: QuickCounty, text: str):
+def test_both_of_two_new_records_that_disagree_are_stopped(county: SmallCounty, text: str):
     county.put(SECOND, text)
 
     assert conflicts(county) == [["election-conflict"], ["election-conflict"]]
@@ -63,7 +63,7 @@ def test_both_of_two_new_records_that_disagree_are_stopped(county: QuickCounty, 
     ],
     ids=["equal", "winners only", "post", "round", "other body", "other voters", "date"],
 )
-def test_records_that_agree_or_are_of_different_votes_pass(county: QuickCounty, path: str, text: str):
+def test_records_that_agree_or_are_of_different_votes_pass(county: SmallCounty, path: str, text: str):
     county.put(path, text)
 
     assert [record.errors for record in county.book().items["election"]] == [[], []]
@@ -73,7 +73,7 @@ def test_records_that_agree_or_are_of_different_votes_pass(county: QuickCounty, 
     ("published", "codes"),
     [([FIRST], [[], ["election-conflict"]]), ([FIRST, SECOND], [["shown-error"], ["shown-error"]])],
 )
-def test_a_published_record_stays_online(county: QuickCounty, published: list[str], codes: list[list[str]]):
+def test_a_published_record_stays_online(county: SmallCounty, published: list[str], codes: list[list[str]]):
     county.put(SECOND, SWAPPED)
     county.log_as_published(*published)
 

@@ -9,8 +9,7 @@ import pytest
 
 from generator.core.config.county_config import load_config
 from generator.core.values.finding import SetupError
-from tests.support.checks.reused_config import quick_verdict
-from tests.support.counties import changed, written
+from tests.support.counties import changed, verdict_on, written
 
 Spoil = Callable[..., list[str]]
 RULES, ELECTION = "village_rules/2026.yaml", "election/2026-02-08.yaml"
@@ -76,6 +75,6 @@ def test_representatives_do_not_share_out_land_money(county: Path):
     rows = (f"D{n},村集体,修路,土地补偿费,1,,900,0,900,0,3,,{text},,,\n" for n, text in enumerate(meetings))
     written(county, "content/dong/xi/land_compensation/2026-01-20.csv", head + "".join(rows))
 
-    lines = [finding.place.line for finding in quick_verdict(county).findings if finding.code == "decided-by"]
+    lines = [finding.place.line for finding in verdict_on(county).findings if finding.code == "decided-by"]
 
     assert lines == [2, 3]

@@ -10,8 +10,7 @@ import pytest
 from generator.check.elections.quorum import BODIES
 from generator.render.portal.dictionary_pages import cited_by
 from generator.subjects.elections.majority import MODES
-from tests.support.checks.reused_config import quick_verdict
-from tests.support.counties import changed, county_at, sample_config
+from tests.support.counties import changed, light_county_at, sample_config, verdict_on
 
 Spoil = Callable[..., list[str]]
 RULES, MEETING, ELECTION = "village_rules/2026.yaml", "meeting/2026-01-20.yaml", "election/2026-02-08.yaml"
@@ -97,7 +96,7 @@ def test_the_article_is_that_of_the_day_of_the_vote(
         ('日期: "2026-01-20", 应到: "42"', f'日期: "{day}", 应到: "80"'),
     )
 
-    messages = [f.message for f in quick_verdict(county).findings if f.code == "majority-attendance"]
+    messages = [f.message for f in verdict_on(county).findings if f.code == "majority-attendance"]
     assert len(messages) == 1
     assert messages[0].endswith(f"到会（{basis}）")
 
@@ -142,16 +141,16 @@ def test_a_meeting_of_all_is_announced_ten_days_before_unless_it_is_urgent(
     path.parent.mkdir()
     path.write_text(meeting(body, notice, urgent), encoding="utf-8")
 
-    lines = [line for line in quick_verdict(county).lines if not line.endswith("publication-missing")]
+    lines = [line for line in verdict_on(county).lines if not line.endswith("publication-missing")]
     assert lines == [f"content/dong/xi/{MEETING}:{line}" for line in expected]
 
 
 def test_an_election_by_representatives_of_residents_allows_no_proxies(tmp_path: Path):
-    root = county_at(tmp_path)
+    root = light_county_at(tmp_path)
     changed(root, "content/dong/xi/village.yaml", COMMUNITY)
     changed(root, f"content/dong/xi/{ELECTION}", ("类型: 换届", "类型: 换届\n选举方式: 居民代表"))
 
-    findings = [f for f in quick_verdict(root).findings if f.place.file.endswith(ELECTION)]
+    findings = [f for f in verdict_on(root).findings if f.place.file.endswith(ELECTION)]
     assert [(f.code, f.place.column) for f in findings] == [("forbidden", "委托投票")]
 
 

@@ -6,18 +6,17 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.checks.reused_config import quick_verdict
-from tests.support.counties import EXAMPLES, changed, county_at
+from tests.support.counties import EXAMPLES, changed, light_county_at, verdict_on
 
 RECALL = "content/dong/xi/election/2026-02-08.yaml"
 SOUND = EXAMPLES / "good" / "recall-by-exactly-one-fifth"
 
 
 def recall_findings(folder: Path, *edits: tuple[str, str], profile: str = "chongqing") -> list[str]:
-    root = county_at(folder, SOUND)
+    root = light_county_at(folder, SOUND)
     changed(root, RECALL, *edits)
     changed(root, "site_config/county.yaml", ("profile: chongqing", f"profile: {profile}"))
-    findings = [finding for finding in quick_verdict(root).findings if finding.place.file == RECALL]
+    findings = [finding for finding in verdict_on(root).findings if finding.place.file == RECALL]
     return [f"{finding.place.column}:{finding.code}" for finding in findings]
 
 
@@ -88,12 +87,12 @@ def test_only_a_province_says_how_soon_a_recall_is_voted_on(
 
 @pytest.mark.parametrize(("year", "article"), [("2025", "第三十五条"), ("2026", "第三十三条")])
 def test_a_late_recall_cites_the_edition_that_was_in_force(tmp_path: Path, year: str, article: str):
-    root = county_at(tmp_path, SOUND)
+    root = light_county_at(tmp_path, SOUND)
     changed(root, "site_config/county.yaml", ("profile: chongqing", "profile: zhejiang"))
     record = (root / RECALL).read_text("utf-8").replace("2026-01-20", "2026-01-08")
     (root / RECALL).unlink()
     (root / RECALL.replace("2026", year)).write_text(record.replace("2026-", f"{year}-"), "utf-8")
 
-    (late,) = [finding for finding in quick_verdict(root).findings if finding.code == "gap-long"]
+    (late,) = [finding for finding in verdict_on(root).findings if finding.code == "gap-long"]
 
     assert article in late.message

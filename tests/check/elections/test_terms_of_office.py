@@ -7,9 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.checks.reused_config import quick_verdict
 from tests.support.checks.small import LAW, article, context_of, findings_of, resource_of, table_of
-from tests.support.counties import EXAMPLES, changed, county_at, written
+from tests.support.counties import EXAMPLES, changed, light_county_at, verdict_on, written
 
 VILLAGE = "content/dong/xi"
 BY_ELECTION = EXAMPLES / "good" / "by-election-by-exactly-two-thirds"
@@ -18,7 +17,7 @@ AUDIT = f"{VILLAGE}/audit_result/2025-12-30.yaml"
 
 
 def columns_and_codes(root: Path) -> list[str]:
-    findings = [f for f in quick_verdict(root).findings if f.code != "publication-missing"]
+    findings = [f for f in verdict_on(root).findings if f.code != "publication-missing"]
     return [f"{finding.place.column or ''}:{finding.code}" for finding in findings]
 
 
@@ -35,7 +34,7 @@ def columns_and_codes(root: Path) -> list[str]:
 def test_a_by_election_by_representatives_fills_the_rest_of_the_term(
     tmp_path: Path, edit: tuple[str, str], codes: list[str]
 ):
-    root = county_at(tmp_path, BY_ELECTION)
+    root = light_county_at(tmp_path, BY_ELECTION)
     changed(root, f"{VILLAGE}/election/2026-03-05.yaml", edit)
 
     assert columns_and_codes(root) == codes
@@ -57,7 +56,7 @@ def test_a_by_election_by_representatives_fills_the_rest_of_the_term(
 def test_a_roster_shows_terms_women_and_whom_representatives_stand_for(
     tmp_path: Path, edit: tuple[str, str], codes: list[str]
 ):
-    root = county_at(tmp_path, REPRESENTATIVES)
+    root = light_county_at(tmp_path, REPRESENTATIVES)
     changed(root, f"{VILLAGE}/roster/2026.yaml", edit)
 
     assert columns_and_codes(root) == codes
@@ -77,7 +76,7 @@ def test_a_roster_shows_terms_women_and_whom_representatives_stand_for(
 def test_the_deadline_of_the_leaving_audit_depends_on_the_profile(
     tmp_path: Path, announced: str, profile: str, codes: list[str]
 ):
-    root = county_at(tmp_path, EXAMPLES / "good" / "election-with-every-column")
+    root = light_county_at(tmp_path, EXAMPLES / "good" / "election-with-every-column")
     changed(root, "site_config/county.yaml", ("profile: chongqing", f"profile: {profile}"))
     head = "名称: 离任审计\n类型: 离任\n对象: 主任\n审计: 镇农经站\n"
     days = f'开始日: "2023-01-01"\n截止日: "2025-11-30"\n报告日: "2025-12-30"\n公布日: "{announced}"\n'
@@ -99,7 +98,7 @@ def test_the_deadline_of_the_leaving_audit_depends_on_the_profile(
 def test_a_supervision_committee_has_the_provinces_number_and_no_relatives(
     tmp_path: Path, members: int, relative: str, profile: str, codes: list[str]
 ):
-    root = county_at(tmp_path)
+    root = light_county_at(tmp_path)
     changed(root, "site_config/county.yaml", ("profile: chongqing", f"profile: {profile}"))
     head = f'名称: 监督委员会\n推选日: "2026-02-08"\n成员数: "{members}"\n任期: 五年\n推选: 村民会议\n成员:\n'
     answers = ["否"] * (members - 1) + [relative]
@@ -125,7 +124,7 @@ def test_a_supervision_committee_has_the_provinces_number_and_no_relatives(
 def test_an_office_ends_when_its_holder_fails_twice_in_a_row(
     tmp_path: Path, before: str, note: str, codes: list[str]
 ):
-    root = county_at(tmp_path)
+    root = light_county_at(tmp_path)
     head = "职务,姓名,评议日,应到,参评,优秀,称职,基本称职,不称职,结果,上年结果,说明\n"
     row = f"委员,甲氏青松,2025-12-26,42,30,0,4,6,20,不称职,{before},{note}\n"
     written(root, f"{VILLAGE}/appraisal/2025.csv", head + row)

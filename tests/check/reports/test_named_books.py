@@ -14,7 +14,7 @@ from generator.read.folders.stored_files import book_in_name
 from generator.render.answers.remarks.caveats import remarks_on
 from generator.render.data.village_data import VillageData
 from generator.subjects.finance.ledger_file import LedgerFile
-from tests.support.checks.reused_config import QuickCounty
+from tests.support.pages.drawing import SmallCounty
 
 TODAY = date(2027, 1, 15)
 HEAD = "日期,摘要,收入,支出,余额\n"
@@ -27,8 +27,8 @@ MEANS = "10-1,基本户,上月结转,,,900\n10-2,微信,收租金,70,,\n10-3,转
 BY_BOOK = {"2026年10月现金日记账": CASH, "2026年10月银行存款日记账": BANK}
 
 
-def county_with(root: Path, files: dict[str, str]) -> QuickCounty:
-    county = QuickCounty(root)
+def county_with(root: Path, files: dict[str, str]) -> SmallCounty:
+    county = SmallCounty(root)
     for name, text in files.items():
         county.put(f"finance/{name}.csv", text)
     return county

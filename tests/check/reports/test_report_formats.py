@@ -21,7 +21,7 @@ from generator.check.reports.report_formats import (
 )
 from generator.core.values.finding import Finding
 from tests.support.cli import cunwu
-from tests.support.counties import county_at
+from tests.support.counties import light_county_at
 
 NASTY = 'A & B <script>alert("1")</script> @somebody | `x` **b** \x07 \ud800 [a](http://x)\n# 大'
 # The report's own keys, as GitLab documents them, and what it takes for each.
@@ -156,7 +156,7 @@ def test_the_page_needs_nothing_but_itself_and_a_cell_cannot_write_into_it():
 
 @pytest.fixture
 def county(tmp_path: Path) -> Path:
-    root = county_at(tmp_path / "county")
+    root = light_county_at(tmp_path / "county")
     path = root / "content/dong/xi/finance/2026-02.csv"
     path.write_text(path.read_text(encoding="utf-8").replace("150.00", "一百五"), encoding="utf-8")
     return root

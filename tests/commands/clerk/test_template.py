@@ -10,14 +10,14 @@ import openpyxl
 import pytest
 
 from tests.support.cli import cunwu
-from tests.support.counties import county_at
+from tests.support.counties import light_county_at
 
 MARCH = "content/dong/xi/finance/2026-03.csv"
 
 
 @pytest.fixture
 def root(tmp_path: Path) -> Path:
-    return county_at(tmp_path / "county")
+    return light_county_at(tmp_path / "county")
 
 
 def test_a_form_is_taken_filled_in_and_imported_without_options(root, tmp_path):

@@ -11,14 +11,14 @@ from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.git.remote.remotes import host_of
 from generator.core.values.finding import SetupError
 from generator.privacy.scan.private_folders import require_private_root
-from tests.support.counties import changed, county_at
+from tests.support.counties import changed, light_county_at
 from tests.support.git.repositories import Repo
 
 SETTINGS = "site_config/county.yaml"
 
 
 def county(folder: Path, *, is_demo: bool = False, private: str = "content_private", hosts: str = "") -> Path:
-    root = county_at(folder / "county")
+    root = light_county_at(folder / "county")
     (root / private).mkdir(parents=True, exist_ok=True)
     edits = [("private_content: content_private", f"private_content: {private}\nprivate_hosts: [{hosts}]")]
     if not is_demo:
@@ -43,7 +43,7 @@ def test_a_private_root_in_no_repository_is_fine(tmp_path: Path):
 
 
 def test_a_county_without_a_private_root_is_fine(tmp_path: Path):
-    root = changed(county_at(tmp_path / "county"), SETTINGS, ("private_content: content_private\n", ""))
+    root = changed(light_county_at(tmp_path / "county"), SETTINGS, ("private_content: content_private\n", ""))
 
     require_private_root(promises_of(root))
 

@@ -9,14 +9,14 @@ import pytest
 from generator.core.config.county_config import load_config
 from generator.read.folders.find_files import walk_county
 from generator.read.folders.source_file import SourceFile
-from tests.support.counties import changed, county_at, verdict_on, written
+from tests.support.counties import changed, light_county_at, verdict_on, written
 
 XI = "content/dong/xi"
 HE = 'slug: he\nname: 河村\ncode: "999901202000"\nkind: village\nvalid_from: "2026-03-01"\n'
 
 
 def test_villages_come_in_order_of_folder_with_their_township_first(tmp_path: Path):
-    root = written(county_at(tmp_path), "content/dong/he/village.yaml", HE)
+    root = written(light_county_at(tmp_path), "content/dong/he/village.yaml", HE)
     written(root, "content/_county/notice/2026-03-01.yaml", "")
 
     county = walk_county(load_config(root))
@@ -37,7 +37,7 @@ def test_villages_come_in_order_of_folder_with_their_township_first(tmp_path: Pa
 )
 def test_a_village_is_found_by_slug_code_former_code_or_name(tmp_path: Path, name: str, slug: str | None):
     root = changed(
-        county_at(tmp_path), f"{XI}/village.yaml", ("kind:", 'former_codes: ["999901101000"]\nkind:')
+        light_county_at(tmp_path), f"{XI}/village.yaml", ("kind:", 'former_codes: ["999901101000"]\nkind:')
     )
     written(root, "content/dong/he/village.yaml", HE)
     written(root, "content/dong/yi/village.yaml", HE.replace("slug: he", "slug: yi"))
@@ -75,7 +75,7 @@ def test_a_file_name_is_stem_and_suffix(name: str, stem: str, suffix: str):
 def test_a_stray_file_is_reported_and_the_rest_is_read(
     tmp_path: Path, file: str, text: str, lines: list[str]
 ):
-    root = written(county_at(tmp_path), file, text)
+    root = written(light_county_at(tmp_path), file, text)
 
     verdict = verdict_on(root)
 

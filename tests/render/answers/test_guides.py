@@ -10,6 +10,7 @@ from generator.core.values.finding import SetupError
 from generator.render.answers.village_answers import village_answers
 from generator.render.data.lookups.guides_in_force import next_change_of_guides
 from generator.render.guides.whom_to_ask import reply_note
+from tests.support.counties import with_copied_schemas
 from tests.support.pages.drawing import SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
 
@@ -47,7 +48,7 @@ def test_a_county_s_own_rule_is_named(county: SmallCounty):
 
 
 def test_a_deadline_in_working_days_is_stated_in_working_days(county: SmallCounty):
-    path = county.root / "schemas/law/CQ13.yaml"
+    path = with_copied_schemas(county.root) / "schemas/law/CQ13.yaml"
     text = path.read_text("utf-8").replace("most_days", "most_workdays")
     path.unlink()
     path.write_text(text, "utf-8")

@@ -7,6 +7,7 @@ from datetime import date
 
 import pytest
 
+from tests.support.counties import with_copied_schemas
 from tests.support.pages.drawing import SmallCounty, page_at
 from tests.support.pages.parsing import Parsed
 from tests.support.pages.posted_list import LIST, NAMES, POSTED, URL
@@ -117,7 +118,7 @@ def test_a_county_can_mask_names_even_on_display(county: SmallCounty):
 
 
 def _with_names(county: SmallCounty, names: str) -> None:
-    path = county.root / "schemas" / "subsidy.yaml"
+    path = with_copied_schemas(county.root) / "schemas" / "subsidy.yaml"
     text = path.read_text(encoding="utf-8").replace(
         "  private: true\n", f"  private: true\n  names: {names}\n"
     )

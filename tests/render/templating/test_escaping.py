@@ -11,7 +11,7 @@ from generator.core.values.village import Township
 from generator.render.mkdocs.page_renderer import PageRenderer
 from generator.render.portal.portal_site import portal_site
 from generator.render.renderer import Renderer
-from tests.support.counties import lean
+from tests.support.counties import lean, with_copied_schemas
 from tests.support.pages.drawing import LEDGER, SmallCounty, draw
 from tests.support.pages.parsing import Parsed, squeeze
 from tests.support.pages.summaries import summary_of
@@ -94,7 +94,7 @@ def fill(county: SmallCounty, text: str) -> None:
 def village(tmp_path_factory: pytest.TempPathFactory) -> SmallCounty:
     county = SmallCounty(tmp_path_factory.mktemp("nasty"))
     fill(county, HARMLESS)
-    lean(county.root)
+    lean(with_copied_schemas(county.root))
     return county
 
 

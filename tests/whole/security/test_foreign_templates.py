@@ -15,7 +15,7 @@ from generator.render.mkdocs.theme_template import without_script_markup
 from generator.render.renderer import Renderer
 from generator.render.templating import template_sandbox
 from tests.support.attacks import SHIPPED
-from tests.support.counties import changed, county_at, written
+from tests.support.counties import changed, light_county_at, written
 
 # Each is a way out of a template: into Python, onto the disk, or into a part that has no fence.
 ESCAPES = (
@@ -46,7 +46,7 @@ IN_THE_SHELL = (
 
 @pytest.fixture
 def county(tmp_path: Path) -> Path:
-    root = county_at(tmp_path / "county")
+    root = light_county_at(tmp_path / "county")
     written(root, "mkdocs.yml", SHIPPED.read_text(encoding="utf-8"))
     (root / "site_config" / "theme" / "items").mkdir(parents=True)
     return root

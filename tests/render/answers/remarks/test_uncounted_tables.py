@@ -9,7 +9,7 @@ import pytest
 from generator.render.answers.village_answers import item_answers
 from generator.render.portal.township_page import newest_books
 from generator.render.village.poster_page import poster_view
-from tests.support.counties import lean
+from tests.support.counties import lean, with_copied_schemas
 from tests.support.pages.corrections import words
 from tests.support.pages.drawing import SmallCounty, draw
 
@@ -23,7 +23,7 @@ NOTE = "2026年9月还有别的表，未计入。"
 def county(tmp_path: Path) -> SmallCounty:
     county = SmallCounty(tmp_path)
     county.put("finance/2026-09.csv", CASH)
-    lean(tmp_path)
+    lean(with_copied_schemas(tmp_path))
     return county
 
 

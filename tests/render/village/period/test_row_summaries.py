@@ -65,7 +65,6 @@ def test_a_masked_column_stays_masked_in_the_line(county: SmallCounty):
     schema = re.sub(r"\n  names:.*", "", schema).replace(
         "  private: true", "  private: true\n  names: {during: mask}"
     )
-    (county.root / "schemas/subsidy.yaml").unlink()
     county.write("schemas/subsidy.yaml", f"{schema}row: {{title: 组, outcome: 户主, facts: 数量}}\n")
     county.put_private(
         "subsidy/2026Q3--elderly.csv",
@@ -87,7 +86,6 @@ def test_a_masked_number_is_drawn_as_its_mask():
 
 def test_a_ledger_of_money_stays_a_bill(county: SmallCounty):
     schema = (ROOT / "schemas/finance.yaml").read_text("utf-8")
-    (county.root / "schemas/finance.yaml").unlink()
     county.write("schemas/finance.yaml", f"{schema}row: {{title: 类别}}\n")
 
     assert load_config(county.root).catalogue.versions["finance"][-1].schema.row is None
