@@ -7,6 +7,7 @@ or through another fixture), or if it is marked ``slow``. Every other test is in
 from __future__ import annotations
 
 import os
+import re
 import sys
 from collections.abc import Iterator
 from functools import cache
@@ -22,6 +23,10 @@ FIRST, SYSTEM, BOTH = "first", "system", "both"
 _SYSTEM_FOLDERS = ("whole/browser", "ocr", "whole/pipelines")
 # Nor does it collect a file with this line. A third of the test files have it, and importing them is slow.
 _ALL_SLOW = b"\npytestmark = pytest.mark.slow\n"
+# The second tier collects only the files that name its mark, or a shared fixture that needs system tools.
+_SYSTEM_FIXTURES = b"browser|cluster|credentials|installed|sample|scheduler|store"
+_SYSTEM_ARGUMENT = rb'[( "](?:%b)[:,)"]' % _SYSTEM_FIXTURES
+_SIGN_OF_SYSTEM_TESTS = re.compile(rb"mark\.slow|system_tools|" + _SYSTEM_ARGUMENT)
 _PROGRAMS = ("git", "sh")
 
 _is_guarding = False
@@ -45,6 +50,11 @@ def _is_in_system_folder(path: Path) -> bool:
     return any(path.is_relative_to(TESTS / folder) for folder in _SYSTEM_FOLDERS)
 
 
+@cache
+def _may_have_system_tests(file: Path) -> bool:
+    return _is_in_system_folder(file) or _SIGN_OF_SYSTEM_TESTS.search(file.read_bytes()) is not None
+
+
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(
         "--tier",
@@ -66,15 +76,22 @@ def pytest_report_header(config: pytest.Config) -> str:
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    if config.option.tier != FIRST:
-        return None
-    is_slow = collection_path.match("test_*.py") and _ALL_SLOW in collection_path.read_bytes()
-    return True if is_slow or _is_in_system_folder(collection_path) else None
+    is_test_file = collection_path.match("test_*.py")
+    if config.option.tier == FIRST:
+        is_slow = is_test_file and _ALL_SLOW in collection_path.read_bytes()
+        return True if is_slow or _is_in_system_folder(collection_path) else None
+    if config.option.tier == SYSTEM and is_test_file and not _may_have_system_tests(collection_path):
+        return True
+    return None
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Function]) -> None:
     """Leave out the tests of the tier that was not asked for."""
-    is_asked = {item: config.option.tier in (BOTH, tier_of(item)) for item in items}
+    tiers = {item: tier_of(item) for item in items}
+    for item, tier in tiers.items():
+        if tier == SYSTEM and not _may_have_system_tests(item.path):
+            raise pytest.UsageError(f"No tier would run {item.nodeid}: add its fixture to _SYSTEM_FIXTURES.")
+    is_asked = {item: config.option.tier in (BOTH, tier) for item, tier in tiers.items()}
     config.hook.pytest_deselected(items=[item for item in items if not is_asked[item]])
     items[:] = [item for item in items if is_asked[item]]
 
