@@ -39,6 +39,8 @@ MARKS = {
     "npgettext": ((1, "c"), 2, 3),
 }
 STORED_WORD = "stored_word"
+# Parsing is slow, and half of the modules have no message.
+_CALL_OF_A_MARK = re.compile(rb"\b(?:%b)\(" % "|".join((*MARKS, STORED_WORD)).encode())
 _CHINESE_HEADER = r"""# The Chinese text of each message. Counties' catalogues use these texts as keys.
 msgid ""
 msgstr ""
@@ -53,7 +55,10 @@ def in_python(fileobj: BinaryIO, *_arguments, **_options) -> Iterator[tuple]:
 
     A stored word is yielded as the comment of its message. Raises ValueError if a message is not a literal.
     """
-    for node in ast.walk(ast.parse(fileobj.read())):
+    source = fileobj.read()
+    if not _CALL_OF_A_MARK.search(source):
+        return
+    for node in ast.walk(ast.parse(source)):
         if not isinstance(node, ast.Call) or not isinstance(node.func, ast.Name):
             continue
         name = node.func.id
