@@ -254,7 +254,7 @@ def test_mkdocs_is_warned_that_another_file_is_not_used(county: Path, caplog: py
 def test_mkdocs_ng_in_the_place_of_mkdocs_gives_the_same_site(county: Path, tmp_path: Path):
     venv.create(tmp_path / "venv", symlinks=True)
     python, (packages,) = tmp_path / "venv/bin/python", tmp_path.glob("venv/lib/python*/site-packages")
-    install = ["install", "--quiet", "--require-hashes", "--no-deps", "--target", packages]
+    install = ["install", "--quiet", "--require-hashes", "--no-deps", "--no-compile", "--target", packages]
     subprocess.run(
         [sys.executable, "-m", "pip", *install, "-r", ROOT / "requirements/mkdocs-ng.lock"], check=True
     )

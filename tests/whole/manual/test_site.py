@@ -9,6 +9,9 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from generator.commands.county.docs import _home_page
+from generator.core.config.translations import load_language
+from generator.core.language.translate import user_reads
 from tests.support.cli import cunwu
 from tests.support.manual.pages import CHINESE, MANUAL, ROOT
 from tests.support.pages.parsing import Parsed
@@ -53,15 +56,20 @@ def test_the_built_in_schemas_are_written_with_the_manual(manual: Path):
     assert copy.read_bytes() == (ROOT / "schemas/meeting.yaml").read_bytes()
 
 
-def test_the_command_names_the_page_in_the_reader_s_language(tmp_path: Path):
-    done = cunwu("docs", "manual", "--lang", "en", cwd=tmp_path)
+def test_the_first_page_is_in_the_reader_s_language():
+    assert _home_page() == "zh/index.html"
+    with user_reads(load_language(ROOT, "en")):
+        assert _home_page() == "index.html"
 
-    assert "manual/index.html" in done.stdout.split()
 
+def test_an_installed_wheel_writes_the_same_pages_and_names_the_first(
+    tmp_path: Path, manual: Path, installed: Path
+):
+    command = [installed, "docs", "manual", "--lang", "en"]
 
-def test_an_installed_wheel_writes_the_same_pages(tmp_path: Path, manual: Path, installed: Path):
-    subprocess.run([installed, "docs", "manual"], cwd=tmp_path, env=without_source(), check=True)
+    printed = subprocess.check_output(command, cwd=tmp_path, env=without_source(), encoding="utf-8")
 
+    assert "manual/index.html" in printed.split()
     assert tree(tmp_path / "manual").keys() == tree(manual).keys()
     assert (tmp_path / "manual/zh/index.html").read_bytes() == (manual / "zh/index.html").read_bytes()
 
