@@ -9,11 +9,10 @@ from pathlib import Path
 from typing import Any
 
 from generator.desk.accounts.account import AccountRole
-from generator.desk.app import create_app
 from generator.desk.web.access_control import AccessControl
 from generator.desk.web.app_context import AppContext
 from generator.desk.web.county_desk import CountyDesk
-from generator.render.templating.template_cache import TemplateCache
+from tests.support.desk.apps import app_for
 from tests.support.desk.authenticator import code_at
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.desk.clerks import NOW, PORT, Clerk, Page
@@ -37,8 +36,7 @@ class Desk:
         self.now = NOW
         self.county_desk = replace(CountyDesk.open(address, home, site), server_gate=gate)
         self.context = AppContext.open(root, home, lambda: self.now, AccessControl(PORT), self.county_desk)
-        self.app = create_app(self.context)
-        self.app.jinja_env.bytecode_cache = TemplateCache(self.app.jinja_env)
+        self.app = app_for(self.context)
 
     def wait(self, **span: float) -> None:
         """Move the clock on."""

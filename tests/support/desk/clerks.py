@@ -15,12 +15,11 @@ from typing import Any
 
 import pytest
 
-from generator.desk.app import create_app
 from generator.desk.forms.stamps import subject_at
 from generator.desk.web.access_control import AccessControl
 from generator.desk.web.app_context import AppContext
 from generator.desk.web.form_stamp import STAMP, Stamp
-from generator.render.templating.template_cache import TemplateCache
+from tests.support.desk.apps import app_for
 from tests.support.desk.cheap_keys import cheap_keys
 from tests.support.git.repositories import copy_of
 from tests.support.sample import lean_sample, sample_with, since_august
@@ -133,9 +132,7 @@ class Clerk:
 
     def __init__(self, root: Path, home: Path, *, lan: str = "", address: str = "127.0.0.1") -> None:
         self.context = AppContext.open(root, home, lambda: NOW, AccessControl(PORT, lan))
-        self._app = create_app(self.context)
-        # Every test has an app of its own; the process compiles their templates once.
-        self._app.jinja_env.bytecode_cache = TemplateCache(self._app.jinja_env)
+        self._app = app_for(self.context)
         self.client = self._app.test_client()
         self.address, self.host = address, HOST
 
