@@ -16,7 +16,7 @@ from tests.support.counties import with_holidays_to_come
 from tests.support.git.repositories import Repo
 from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, HookedServer
-from tests.support.publish.restic_keys import cheapen_key
+from tests.support.publish.restic_keys import cheap_new_keys
 from tests.support.publish.shown_county import AUGUST
 from tests.support.receipts import photograph
 
@@ -48,9 +48,9 @@ class BackedUp(HookedServer):
 
     def begin(self) -> None:
         self.begin_in_process()
-        self.run("backup", self.store, "--to", self.disk)
+        with cheap_new_keys():
+            self.run("backup", self.store, "--to", self.disk)
         shutil.copy(self.folder / "srv/county-keys/backup", self.secret)
-        self._cheapen_key()
 
     def correct(self) -> None:
         """Publish one more line, which the clone does not take in."""
@@ -87,8 +87,8 @@ class BackedUp(HookedServer):
         """Begin as a county does whose lists travel by a repository of their own, and return its clone."""
         self.make()
         lists = self.keep_lists_apart()
-        self.install("--backup", self.disk)
-        self._cheapen_key()
+        with cheap_new_keys():
+            self.install("--backup", self.disk)
         self.run("sync", self.store)
         return lists
 
@@ -101,9 +101,6 @@ class BackedUp(HookedServer):
         self.edit(COUNTY, "content_private", "../county-private/content")
         self.commit()
         return lists
-
-    def _cheapen_key(self) -> None:
-        cheapen_key(self.disk, (self.folder / "srv/county-keys/backup").read_text("utf-8").strip())
 
 
 def running_server(factory: pytest.TempPathFactory) -> BackedUp:

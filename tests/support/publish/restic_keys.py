@@ -7,7 +7,27 @@ import json
 import os
 import subprocess
 from base64 import b64decode, b64encode
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
+from unittest.mock import patch
+
+from generator.admin.backups.restic import Restic
+
+
+@contextmanager
+def cheap_new_keys() -> Iterator[None]:
+    """Cheapen the key of each repository that this process creates, before its first backup."""
+    create = Restic.create
+
+    def create_and_cheapen(repository: Restic) -> bool:
+        is_new = create(repository)
+        if is_new:
+            cheapen_key(Path(repository.place), repository.key)
+        return is_new
+
+    with patch.object(Restic, "create", create_and_cheapen):
+        yield
 
 
 def cheapen_key(repository: Path, password: str) -> None:
