@@ -9,7 +9,7 @@ import pytest
 
 from tests.support.copies import copy_whole
 from tests.support.once import made_once
-from tests.support.publish.buckets import Store, new_store, s3_service, use_made_up_keys
+from tests.support.publish.buckets import Store, new_store, s3_service, share_service_models, use_made_up_keys
 from tests.support.publish.fronts import Failing, start_front
 from tests.support.publish.listed_county import county_with_list
 from tests.support.publish.places import make_changed
@@ -25,6 +25,7 @@ def service(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 @pytest.fixture
 def credentials(system_tools: None, monkeypatch: pytest.MonkeyPatch) -> None:
     use_made_up_keys(monkeypatch)
+    share_service_models(monkeypatch)
 
 
 @pytest.fixture

@@ -12,6 +12,7 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -98,6 +99,18 @@ def use_made_up_keys(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
     monkeypatch.setenv("AWS_SHARED_CREDENTIALS_FILE", os.devnull)
     monkeypatch.setenv("AWS_CONFIG_FILE", os.devnull)
+
+
+def share_service_models(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Let all clients use one loader. Otherwise each of them parses botocore's description of S3 again."""
+    monkeypatch.setattr("botocore.session.create_loader", _loader)
+
+
+@cache
+def _loader(search_path: str | None) -> object:
+    from botocore.loaders import create_loader
+
+    return create_loader(search_path)
 
 
 def release_files(target: Path) -> dict[str, bytes]:
