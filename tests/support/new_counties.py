@@ -59,12 +59,15 @@ def _copied(folder: Path, root: Path) -> Path:
 
 @cache
 def _made(name: str, options: tuple[str, ...]) -> Path:
-    return _new_folder(name, options)
+    folder = _new_folder()
+    done = cunwu("init", folder / name, *options)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return folder
 
 
 @cache
 def _made_whole(name: str, options: tuple[str, ...]) -> Path:
-    folder = _new_folder(name, options)
+    folder = copy_whole(_made(name, options), _new_folder())
     root = folder / name
     (root / LOCK).write_bytes(read_lock(root)._replace(uses_built_in=False).content())
     apply_upgrade(root, plan_upgrade(root, engine_version()))
@@ -76,9 +79,7 @@ def _made_whole(name: str, options: tuple[str, ...]) -> Path:
     return folder
 
 
-def _new_folder(name: str, options: tuple[str, ...]) -> Path:
+def _new_folder() -> Path:
     folder = Path(tempfile.mkdtemp(prefix="cunwu-new-"))
     atexit.register(shutil.rmtree, folder, ignore_errors=True)
-    done = cunwu("init", folder / name, *options)
-    assert done.returncode == 0, done.stdout + done.stderr
     return folder
