@@ -27,6 +27,7 @@ if TYPE_CHECKING:
 pytest_plugins = [
     "tests.support.collection",
     "tests.support.reading",
+    "tests.support.standby",
     "tests.support.states",
     "tests.support.tiers",
 ]

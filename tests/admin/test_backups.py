@@ -25,7 +25,7 @@ NAME = "欧阳某癸"
 
 
 @pytest.fixture
-def server(tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
+def server(standby: None, tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
     return running_server(tmp_path_factory)
 
 

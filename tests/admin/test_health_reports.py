@@ -19,7 +19,7 @@ PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 
 
 @pytest.fixture
-def server(tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
+def server(standby: None, tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
     server, _lists = server_with_lists(tmp_path_factory)
     server.run("backup", server.store)
     shutil.copy(server.folder / "srv/county-keys/backup", server.secret)
@@ -58,6 +58,7 @@ def test_the_doctor_misses_a_page_the_key_and_the_lists_repository(server):
         assert faults(server) >= {"served", "key", "lists-repository", "hooks"}
 
 
+@pytest.mark.usefixtures("standby")
 def test_the_night_fails_for_a_missing_receipt_and_for_an_emptied_repository(tmp_path_factory):
     server, _lists = server_with_lists(tmp_path_factory)
     alarm, carrier = server.folder / "alarm", f"--git-dir={server.folder}/srv/county-private.git"

@@ -207,7 +207,7 @@ def test_a_rollback_holds_until_what_it_was_made_for_changes(county: HookedServe
 
 
 @pytest.fixture
-def server(tmp_path_factory: pytest.TempPathFactory) -> HookedServer:
+def server(standby: None, tmp_path_factory: pytest.TempPathFactory) -> HookedServer:
     return published_server(tmp_path_factory)
 
 

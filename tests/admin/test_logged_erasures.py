@@ -49,7 +49,7 @@ def local(tmp_path: Path) -> BackedUp:
 
 
 @pytest.fixture
-def server(tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
+def server(standby: None, tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
     """A server whose backups fail from now on, since their disk is away."""
     server, _lists = server_with_lists(tmp_path_factory)
     server.run("backup", server.store)
@@ -105,6 +105,7 @@ def test_a_reason_with_a_personal_number_erases_nothing(empty_county: Path):
     assert not (empty_county / ERASED).exists()
 
 
+@pytest.mark.usefixtures("standby")
 def test_an_erased_receipt_leaves_the_server_s_private_repository(tmp_path_factory: pytest.TempPathFactory):
     server, _lists = server_with_lists(tmp_path_factory)
     private = Repo(server.folder / "srv/county-private.git", bare=True)
@@ -140,6 +141,7 @@ def test_a_purged_list_comes_back_by_no_stale_clone_rollback_or_restore(server: 
     assert not (server.www / "current").exists()
 
 
+@pytest.mark.usefixtures("standby")
 def test_a_name_that_only_a_waiting_list_holds_leaves_the_server(tmp_path_factory):
     server, lists = server_with_lists(tmp_path_factory)
     store, name = server.folder / "srv/county-private.git", "钱某福"

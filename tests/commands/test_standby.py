@@ -8,12 +8,11 @@ import subprocess
 import sys
 import uuid
 from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
 
-from tests.support.desk.running import wait_until
+from tests.support.standby import connected, started
 
 pytestmark = pytest.mark.slow
 
@@ -51,36 +50,11 @@ class Standby:
         )
 
 
-def connected(name: str) -> socket.socket:
-    connection = socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET)
-    try:
-        connection.connect(f"\0{name}")
-    except OSError:
-        connection.close()
-        raise
-    return connection
-
-
-@contextmanager
-def started(command: list[str], name: str, folder: Path) -> Iterator[subprocess.Popen[bytes]]:
-    """Yield a standby once it listens; the block's end closes its input and waits for it."""
-    variables = os.environ | {"OWN": "yes"}
-    with (
-        (folder / "said").open("wb") as output_file,
-        subprocess.Popen(
-            command, stdin=subprocess.PIPE, stdout=output_file, stderr=output_file, env=variables
-        ) as process,
-    ):
-        wait_until(lambda: connected(name).close() is None, folder / "said")
-        yield process
-
-
 @pytest.fixture
 def standby(tmp_path: Path) -> Iterator[Standby]:
     name = uuid.uuid4().hex
-    with started(
-        [sys.executable, "-c", _STANDBY, name, str(tmp_path / "changed")], name, tmp_path
-    ) as process:
+    command = [sys.executable, "-c", _STANDBY, name, str(tmp_path / "changed")]
+    with started(command, name, tmp_path, {"OWN": "yes"}) as process:
         yield Standby(process, name, tmp_path)
 
 

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")
-def erased(tmp_path_factory: pytest.TempPathFactory) -> Server:
+def erased(standby: None, tmp_path_factory: pytest.TempPathFactory) -> Server:
     server = open_server(tmp_path_factory.mktemp("erased"))
     # Neither a file that has the name in its own name nor another leak in the history may stop the erasure.
     notes = f"notes/{NAME}.txt"
@@ -122,6 +122,7 @@ def test_an_old_line_cannot_be_copied_into_a_new_clone(erased: Server, tmp_path:
     assert NAME not in done.stderr
 
 
+@pytest.mark.usefixtures("standby")
 def test_a_file_name_can_be_erased_where_signatures_are_required(tmp_path: Path):
     server = open_server(tmp_path)
     written(server.clone.root, f"notes/{NAME}.txt", "备忘\n")

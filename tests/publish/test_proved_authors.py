@@ -15,6 +15,7 @@ from tests.support.publish.shown_county import AUGUST, REGISTER, ShownCounty
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("standby")
 def test_two_pushes_that_go_out_together_keep_each_its_own_account(tmp_path: Path):
     county, store = ShownCounty(tmp_path), tmp_path / "county.git"
     county.begin()

@@ -104,6 +104,7 @@ def hooks_reading(store: Path) -> HealthReading:
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("standby")
 def test_the_released_hooks_refuse_a_leak_and_remove_an_expired_list(
     tmp_path_factory: pytest.TempPathFactory,
 ):
@@ -126,6 +127,7 @@ def test_the_released_hooks_refuse_a_leak_and_remove_an_expired_list(
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("standby")
 def test_released_hooks_finish_a_purge_but_need_reinstalling_for_lists(tmp_path: Path):
     office = Office(tmp_path)
     install_released_hooks(office.store)

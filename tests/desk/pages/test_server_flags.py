@@ -24,7 +24,7 @@ BOTH = {"qingshi", "zhuyuan"}
 
 
 @pytest.fixture
-def server(tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
+def server(standby: None, tmp_path_factory: pytest.TempPathFactory) -> BackedUp:
     return server_with_lists(tmp_path_factory)[0]
 
 
