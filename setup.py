@@ -16,7 +16,7 @@ from pathlib import Path
 from setuptools import setup
 from setuptools.command.build_py import build_py
 
-RELEASE = "0.8.0"
+RELEASE = "0.9.0"
 SHIPPED = (
     "content",
     "content_private",
@@ -78,7 +78,7 @@ def content_digest() -> str:
 
 
 def version_of(commit: str, seconds: str) -> str:
-    """Return ``0.8.0+<time of the commit>.g<commit>``, with ``c<digest>`` where no commit holds the files."""
+    """Return ``0.9.0+<time of the commit>.g<commit>``, with ``c<digest>`` where no commit holds the files."""
     parts = [time.strftime("%Y%m%dt%H%M%S", time.gmtime(int(seconds))), f"g{commit[:10]}"] if commit else []
     if not commit or git("status", "--porcelain", "--untracked-files=all", "--", *SOURCES) != "":
         parts.append(f"c{content_digest()}")

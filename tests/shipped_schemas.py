@@ -16,7 +16,7 @@ from generator.privacy.scan.shipped_schemas import DIGESTS, digest_line, is_sche
 from generator.read.formats.text_piece import ReadingLimits
 from tests.generated_schemas import write_generated_files
 
-_LAST_RELEASE = Path(__file__).parent / "whole/released/counties/29364e62a-english/county.bundle"
+_LAST_RELEASE = Path(__file__).parent / "whole/released/counties/3ff21099b/county.bundle"
 
 
 def shipped_schemas() -> dict[str, bytes]:
