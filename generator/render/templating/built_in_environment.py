@@ -88,7 +88,7 @@ class _AttributesAsFilters(NodeTransformer):
 
 
 def _filtered(value: nodes.Expr, name: str, *args: nodes.Expr) -> nodes.Filter:
-    arguments = (list(args), [], None, None)
+    arguments: tuple[Any, ...] = (list(args), [], None, None)
     return nodes.Filter(value, name, *arguments, lineno=value.lineno, environment=value.environment)
 
 
