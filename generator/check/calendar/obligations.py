@@ -20,7 +20,7 @@ from generator.core.config.county_config import CountyConfig
 from generator.core.values.display_holds import Hold
 from generator.core.values.item import DisclosureItem
 from generator.core.values.period import Period, read_stem
-from generator.core.values.resource import Package, Publication, RegisterKind, Resource, postings_of
+from generator.core.values.resource import ONLINE, Package, Publication, RegisterKind, Resource, postings_of
 from generator.core.values.village import Village
 from generator.read.folders.find_files import LEDGER
 
@@ -107,6 +107,12 @@ class Obligation(NamedTuple):
             return None
         days = (line.first_day for line in self.lines if line.line == self.display.line)
         return next(days, self.display.start)
+
+    def last_day_of(self, line: Publication) -> date | None:
+        """Return the last day that a page may state for one of ``lines``. Totals stay online for good."""
+        if line.location == ONLINE and self.resource is not None and self.resource.shows_only_totals:
+            return None
+        return line.last_day
 
     @property
     def hold(self) -> Hold | None:

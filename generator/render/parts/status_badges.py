@@ -147,7 +147,8 @@ def note_of(obligation: Obligation, times: int = 0) -> str:
         if line.first_day:
             posted = wording.format(day=day(line.first_day))
         else:
-            posted = "" if line.last_day == badge_of(obligation).due else last_day_online(line.last_day)
+            end = obligation.last_day_of(line)
+            posted = "" if end == badge_of(obligation).due else last_day_online(end)
     elif obligation.state is ObligationStatus.POSTED:
         posted = ""
     corrected = ngettext(" · {count} correction", " · {count} corrections", times).format(count=times)

@@ -6,8 +6,12 @@ from datetime import date
 
 import pytest
 
+from generator.core.values.resource import ONLINE
+from generator.render.parts.status_badges import note_of
 from generator.render.village.item_page import item_view
+from generator.render.village.period.sign_off_lines import sign_off_lines
 from tests.support.pages.drawing import SmallCounty, ledger
+from tests.support.pages.posted_list import LIST, POSTED
 
 MONTH = ledger("1,期初,村委会,银行,期初,,,1000.00")
 LINE = "财务收支,2026-09,1,{},报账员,监委会,2026-10-09,{},{},公开栏,"
@@ -40,3 +44,22 @@ def test_a_period_says_how_it_stands(county: SmallCounty, content, register, tod
     ]
 
     assert (line.chip.text, line.chip.tone, line.note) == (text, tone, note)
+
+
+@pytest.mark.parametrize(
+    ("stem", "place", "has_end"),
+    [
+        ("2026Q3--elderly", ONLINE, True),
+        ("2026Q3--recovered--elderly", ONLINE, False),
+        ("2026Q3--recovered--elderly", "公开栏", True),
+    ],
+)
+def test_totals_have_no_last_day_online(county: SmallCounty, stem: str, place: str, has_end: bool):
+    county.put_private(f"subsidy/{stem}.csv", LIST)
+    county.register(POSTED.replace("2026Q3--elderly", stem).replace("公开栏", place))
+    village_data = county.book(date(2026, 10, 20))
+    (resource,) = village_data.items["subsidy"]
+
+    lines = (*sign_off_lines(village_data, resource), note_of(village_data.obligations[resource.path]))
+
+    assert ("10月29日" in "".join(lines)) is has_end

@@ -27,13 +27,13 @@ def sign_off_lines(village_data: VillageData, resource: Resource) -> tuple[str, 
         line.reviewed_by,
         line.reviewed_on,
         line.first_day,
-        line.last_day,
+        obligation.last_day_of(line),
         line.location,
         is_required,
     )
     again = (
         _("After the correction: {posting}").format(
-            posting=posting_text(later.first_day, later.last_day, later.location)
+            posting=posting_text(later.first_day, obligation.last_day_of(later), later.location)
         )
         for later in postings_of(obligation.lines[1:])
     )
