@@ -44,6 +44,12 @@ _TAG = re.compile(r"</?[a-zA-Z][^>]*>")
 _OPTIONAL_FACTS = {N_("{date} has passed, and no outcome is recorded yet"): frozenset({"column"})}
 # A ledger's columns have all the money that moved. Pages keep "income" and "spending" for classified money.
 _ENGLISH_PAGE_TERMS = {"收入": "Money in", "支出": "Money out"}
+# The word for the classified sum of such a column, by its term and its English heading.
+ENGLISH_SUM_NAMES = {
+    ("收入", "Money in"): "Income",
+    ("支出", "Money out"): "Spending",
+    ("支出", "Expense"): "Spending",
+}
 
 
 def load_languages(root: Path, codes: Sequence[str]) -> tuple[Language, ...]:

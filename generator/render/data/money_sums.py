@@ -12,6 +12,7 @@ from dataclasses import replace
 from decimal import Decimal
 from operator import attrgetter
 
+from generator.core.config.translations import ENGLISH_SUM_NAMES
 from generator.core.language import _, translate_term
 from generator.core.values.per_village import per_village_and_language
 from generator.core.values.table import ZERO
@@ -20,15 +21,13 @@ from generator.render.data.ledger_summary import LedgerSummary
 from generator.render.parts.number_text import money_text
 from generator.subjects.finance.totals import total_of, with_all_money
 
-# English sentences speak of spending, while files and table headings keep the column's name.
-_SUM_NAMES = {"Expense": "Spending"}
 _UNCLASSIFIED = attrgetter("unclassified")
 
 
 def sum_name(column: str) -> str:
-    """Return the translated word for the sum of a column."""
-    name = translate_term(column)
-    return _SUM_NAMES.get(name, name)
+    """Return the translated word for the sum of a summary's side, which may differ from a table's heading."""
+    heading = translate_term(column)
+    return ENGLISH_SUM_NAMES.get((column, heading), heading)
 
 
 class MoneySums:

@@ -35,7 +35,7 @@ from generator.render.answers.time_spans import (
 )
 from generator.render.answers.village_answers import item_lead
 from generator.render.data.ledger_summary import LedgerSummary, by_period, with_idle_books
-from generator.render.data.money_sums import MoneySums
+from generator.render.data.money_sums import MoneySums, sum_name
 from generator.render.data.village_data import VillageData
 from generator.render.guides.guide_links import guide_links
 from generator.render.guides.guide_views import GuideView, item_guides
@@ -285,8 +285,8 @@ def comparison_charts(village_data: VillageData, obligations: list[Obligation]) 
         title = _("{entity} {closing}, {income} and {expense} by period").format(
             entity=book_name(entity),
             closing=_("balance"),
-            income=translate_term(newest.income),
-            expense=translate_term(newest.expense),
+            income=sum_name(newest.income),
+            expense=sum_name(newest.expense),
         )
         if charts:
             yield ChartGroup(title, charts, table)
@@ -298,14 +298,14 @@ def _entity_charts(summaries: list[LedgerSummary], entity: str) -> Iterator[BarC
         (_("Closing balance ({unit})").format(unit=translate_term(newest.unit)), "closing", "plain"),
         (
             _("{side} by period ({unit})").format(
-                side=translate_term(newest.income), unit=translate_term(newest.unit)
+                side=sum_name(newest.income), unit=translate_term(newest.unit)
             ),
             "income",
             "in",
         ),
         (
             _("{side} by period ({unit})").format(
-                side=translate_term(newest.expense), unit=translate_term(newest.unit)
+                side=sum_name(newest.expense), unit=translate_term(newest.unit)
             ),
             "expense",
             "out",
@@ -351,9 +351,9 @@ def comparison_table(summaries: Sequence[LedgerSummary], entity: str, most: int)
     if not longest:
         return None
     newest = summaries[-1]
-    unit, income, expense = (
-        escape_html(translate_term(term)) for term in (newest.unit, newest.income, newest.expense)
-    )
+    unit = escape_html(translate_term(newest.unit))
+    income = escape_html(sum_name(newest.income))
+    expense = escape_html(sum_name(newest.expense))
     rows = "".join(_row(period.title, pair, longest, newest.unit) for period, pair in reversed(recent))
     years = list(_year_totals(amounts))
     most_of_years = max((abs(value) for _title, pair in years for value in pair), default=ZERO) or longest

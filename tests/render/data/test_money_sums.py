@@ -6,6 +6,8 @@ import re
 
 import pytest
 
+from generator.core.config.translations import load_languages
+from generator.core.language.translate import use_language
 from tests.support.pages.drawing import SmallCounty, page_at
 
 HEADER = "日期,摘要,类别,收入,支出\n"
@@ -34,6 +36,20 @@ def test_money_in_includes_loans_and_comes_with_the_known_income(county: SmallCo
         text = text_at(county, url)
         assert "进账38,700元，出账14,200元" in text
         assert "进账里有700元还分不清是不是收入；其余记作收入的有8,000元" in text
+
+
+def test_english_calls_a_sum_without_loans_income_but_not_the_column(county: SmallCounty):
+    county.put("finance/2026-08.csv", MIXED.replace("过路钱", "其他收入"))
+    (english,) = load_languages(county.root, ["en"])
+
+    with use_language(english):
+        site = county.site()
+
+    for url in ("finance/2026-08/", "year/", ""):
+        text = plain(page_at(site, url).content)
+        assert re.search(r"Income\+?¥8,700", text)
+        assert re.search("Spending−?¥3,200", text)
+    assert "MoneyinMoneyout" in plain(page_at(site, "finance/2026-08/").content)
 
 
 @pytest.mark.parametrize("repayment", ["归还借款", "贷款"])

@@ -11,7 +11,7 @@ from datetime import timedelta
 from functools import partial
 from typing import NamedTuple
 
-from generator.core.language import _, ngettext, translate_term
+from generator.core.language import _, ngettext
 from generator.core.values.book_names import book_name
 from generator.core.values.resource import Resource
 from generator.read.formats.cells.units import money_factor
@@ -90,7 +90,7 @@ def equations_of(
         rows = [
             (_("Previous balance ({day})").format(day=before), opened),
             (
-                _("+ {side}").format(side=translate_term(summary.income)),
+                _("+ {side}").format(side=sum_name(summary.income)),
                 figure(entity_totals.income),
             ),
             (

@@ -13,7 +13,7 @@ from generator.core.values.book_names import book_name, group_name
 from generator.core.values.resource import Resource
 from generator.core.values.table import ZERO, Table
 from generator.render.data.ledger_summary import LedgerSummary, by_category
-from generator.render.data.money_sums import MoneySums
+from generator.render.data.money_sums import MoneySums, sum_name
 from generator.render.data.public_table import Totals
 from generator.render.parts.charts import BarChart, bar_chart
 from generator.render.parts.number_text import YUAN
@@ -77,7 +77,7 @@ def _entity_charts(sums: MoneySums, entity_totals: EntityTotals) -> Iterator[Bar
     entity = entity_totals.entity
     titles = [
         _("{entity} {side} by category ({unit})").format(
-            entity=book_name(entity), side=translate_term(side), unit=translate_term(summary.unit)
+            entity=book_name(entity), side=sum_name(side), unit=translate_term(summary.unit)
         )
         for side in (summary.income, summary.expense)
     ]

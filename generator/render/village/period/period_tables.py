@@ -32,7 +32,6 @@ from generator.render.answers.elections.voters import (
 )
 from generator.render.answers.remainders import with_remainders
 from generator.render.data.lookups.question_replies import row_anchor
-from generator.render.data.money_sums import sum_name
 from generator.render.data.village_data import VillageData
 from generator.render.parts.html_tables import (
     TableLayout,
@@ -391,7 +390,7 @@ def _statement_rows(
         )
     ]
     for kind in dict.fromkeys(kind for kind, _label in sums):
-        title = escape(sum_name(kind))
+        title = escape(translate_term(kind))
         lines.append(
             Markup('<tbody><tr><th colspan="{}" scope="rowgroup">{}</th></tr>').format(
                 len(entities) + 1, title

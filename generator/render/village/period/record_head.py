@@ -34,7 +34,7 @@ def subtitle_of(resource: Resource, summary: LedgerSummary | None, *, is_named: 
         if has_bare_columns():
             wording = _("{incomes} under “{income}” and {expenses} under “{expense}” · Amounts in {unit}")
         return wording.format(
-            income=translate_term(summary.income),
+            income=sum_name(summary.income),
             incomes=npgettext("in a ledger", "{count} entry", "{count} entries", summary.income_count).format(
                 count=summary.income_count
             ),

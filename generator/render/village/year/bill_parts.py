@@ -129,7 +129,7 @@ def entity_parts(summaries: Sequence[LedgerSummary]) -> tuple[EntityPart, ...]:
             and totals.opening + totals.change == totals.closing
         ):
             amounts.append((opening_label, totals.opening))
-        amounts.append((translate_term(summaries[-1].income), totals.income))
+        amounts.append((sum_name(summaries[-1].income), totals.income))
         amounts.append((sum_name(summaries[-1].expense), totals.expense))
         if totals.moved:
             amounts.append((_("Net internal transfers"), totals.moved))
