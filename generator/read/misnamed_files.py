@@ -15,7 +15,7 @@ from generator.core.language import _
 from generator.core.system.lazy_regex import lazy_regex
 from generator.core.system.shown_names import mask_digits, printable
 from generator.core.values.finding import Finding, Place
-from generator.core.values.item import FORMATS, TABLE_FORMATS, DisclosureItem
+from generator.core.values.item import FORMATS, DisclosureItem
 from generator.core.values.period import PLACEHOLDERS, Period, read_stem, stem_of
 from generator.core.values.village import Village
 from generator.read.documents.elections.tally_notes import has_colon
@@ -52,9 +52,6 @@ def misnamed_finding(file: SourceFile, village: Village, config: CountyConfig) -
         return duplicate_finding(file, replace(file, display_path=str(shown)), config)
     if statement := income_statement_finding(file, village, config):
         return statement
-    advice = _("Please save it as a .{suffix} file; renaming alone is not enough").format(
-        suffix=item.formats[0]
-    )
     if suffix in _IMPORTED:
         words = ["cunwu", "import", _from_root(file, config), "--village", village.slug, "--item", item.name]
         if file.stem and (slug := read_stem(file.stem)[1]):
@@ -62,9 +59,18 @@ def misnamed_finding(file: SourceFile, village: Village, config: CountyConfig) -
         advice = _("Import it, then move it out of the repository: {command}").format(
             command=shell_command(*words)
         )
-    endings = item.formats[0]
-    if item.formats == TABLE_FORMATS:
-        endings = _("{first} or .{second}").format(first=TABLE_FORMATS[0], second=TABLE_FORMATS[1])
+        return file_type_finding(item, place, advice)
+    return file_type_finding(item, place)
+
+
+def file_type_finding(item: DisclosureItem, place: Place, advice: str = "") -> Finding:
+    """Return the finding that lists the formats of ``item``. The default advice names the first."""
+    usual, *others = item.formats
+    endings = usual
+    for other in others:
+        endings = _("{first} or .{second}").format(first=endings, second=other)
+    if not advice:
+        advice = _("Please save it as a .{suffix} file; renaming alone is not enough").format(suffix=usual)
     return Finding.of("file-type", place, item=item.title, suffix=endings, advice=advice)
 
 

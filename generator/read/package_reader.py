@@ -665,8 +665,9 @@ def _path_findings(
     place = Place(file.display_path)
     suffix = suffix_of(item)
     if format_of(ending) not in item.formats:
-        advice = _("Please save it as a .{suffix} file; renaming alone is not enough").format(suffix=suffix)
-        yield Finding.of("file-type", place, item=item.title, suffix=suffix, advice=advice)
+        from generator.read.misnamed_files import file_type_finding
+
+        yield file_type_finding(item, place)
     if village.kind not in item.applies_to:
         yield Finding.of("item-not-applicable", place, item=item.title, village=village.name)
     if item.period_kind is not None and not item.takes(period.kind):

@@ -42,3 +42,19 @@ def test_a_period_of_the_wrong_kind_is_never_narrowed(tmp_path: Path, name: str,
     (finding,) = (finding for finding in verdict_on(tmp_path).findings if finding.code == "period-kind")
 
     assert finding.facts["example"] == suggested
+
+
+@pytest.mark.parametrize(
+    ("path", "endings"),
+    [
+        ("election/2026-09-20.md", "yaml 或 .csv"),
+        ("finance/2026-09.md", "csv 或 .yaml"),
+        ("notice/2026-09-20.md", "yaml"),
+    ],
+)
+def test_a_wrong_format_is_told_every_format_of_its_item(tmp_path: Path, path: str, endings: str):
+    SmallCounty(tmp_path).put(path, "text\n")
+
+    (finding,) = (finding for finding in verdict_on(tmp_path).findings if finding.code == "file-type")
+
+    assert finding.facts["suffix"] == endings
