@@ -109,7 +109,8 @@ def _comparison_report(comparison: SnapshotDiff, form: str, county_language: str
     is_flag=True,
     help=N_(
         "Report corrections made after publication, largest amount first. "
-        "Give a period (--corrections 2026Q3) or two dates; defaults to the last quarter"
+        "Give a period (--corrections 2026Q3) or two dates, of which the first is excluded; "
+        "defaults to the last quarter"
     ),
 )
 @click.option(
