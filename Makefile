@@ -23,7 +23,8 @@ check: ## check the content without building
 	.venv/bin/cunwu check
 
 # mypy uses one core, so it runs beside pytest; it ends first, and pytest's closing line is the last printed.
-types_and_tests = ($(1)) & types=$$!; $(python) -m pytest --dist worksteal $(2); tests=$$?; wait $$types && exit $$tests
+# Hypothesis's plugin, which only the soak needs, would parse every module of the program in each worker.
+types_and_tests = ($(1)) & types=$$!; $(python) -m pytest -p no:hypothesispytest --dist worksteal $(2); tests=$$?; wait $$types && exit $$tests
 
 # Python compiles only the modules that the tests load. With this variable set, setup.sh would compile every library.
 test test-system soak: export PYTHONDONTWRITEBYTECODE =

@@ -8,8 +8,9 @@ from __future__ import annotations
 
 import os
 import re
+import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import cache
 from pathlib import Path
 
@@ -28,8 +29,7 @@ _SYSTEM_FIXTURES = b"browser|cluster|credentials|installed|sample|scheduler|stor
 _SYSTEM_ARGUMENT = rb'[( "](?:%b)[:,)"]' % _SYSTEM_FIXTURES
 _SIGN_OF_SYSTEM_TESTS = re.compile(rb"mark\.slow|system_tools|" + _SYSTEM_ARGUMENT)
 _PROGRAMS = ("git", "sh")
-
-_is_guarding = False
+_START_PROCESS = subprocess.Popen.__init__
 
 
 @pytest.fixture(scope="session")
@@ -66,9 +66,6 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     is_whole = all(TESTS.is_relative_to(Path(argument).resolve()) for argument in config.args)
     config.option.tier = config.option.tier or (FIRST if is_whole else BOTH)
-    # The hook runs for every file that is opened, and the second tier has no use for it.
-    if config.option.tier != SYSTEM:
-        sys.addaudithook(_refuse_other_programs)
 
 
 def pytest_report_header(config: pytest.Config) -> str:
@@ -99,18 +96,17 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Func
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_protocol(item: pytest.Function) -> Iterator[None]:
     """Let a first-tier test start only its own programs, also on a machine that has all the others."""
-    global _is_guarding  # noqa: PLW0603 (an audit hook cannot be taken away)
-    _is_guarding = tier_of(item) == FIRST and not item.get_closest_marker("soak")
-    try:
+    if tier_of(item) == SYSTEM or item.get_closest_marker("soak"):
         return (yield)
-    finally:
-        _is_guarding = False
+    with pytest.MonkeyPatch.context() as patches:
+        patches.setattr(subprocess.Popen, "__init__", _start_own_program)
+        return (yield)
 
 
-def _refuse_other_programs(event: str, arguments: tuple[object, ...]) -> None:
-    if event != "subprocess.Popen" or not _is_guarding:
-        return
-    program = Path(os.fsdecode(arguments[0]))
+def _start_own_program(process: subprocess.Popen, args: str | Sequence[str], *rest, **options) -> None:
+    command = args if isinstance(args, str | bytes | Path) else args[0]
+    program = Path("sh" if options.get("shell") else os.fsdecode(command))
     # Beside Python lie the scripts of its packages: cunwu, pip.
     if program.name not in _PROGRAMS and program.parent != Path(sys.executable).parent:
         pytest.fail(f"a test of the first tier starts {program} without the fixture system_tools")
+    _START_PROCESS(process, args, *rest, **options)
