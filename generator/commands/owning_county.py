@@ -10,7 +10,7 @@ import os
 from pathlib import Path
 
 from generator import PACKAGE_FOLDER
-from generator.core.config.staff_language import SETTINGS, language_in
+from generator.core.config.staff_language import SETTINGS, language_in, staff_language
 from generator.core.language.languages import ENGLISH
 from generator.core.system.lazy_regex import lazy_regex
 
@@ -36,19 +36,32 @@ def owning_county_language(path: Path) -> str | None:
 
 def _server_language(folder: Path) -> str | None:
     """Return the setting in a server's repository, if ``folder`` is that repository or is kept beside it."""
-    repositories = [folder]
+    candidates = [folder]
     if match := _SERVER_FOLDER.fullmatch(folder.name):
-        repositories += [folder.with_name(f"{match[1]}.git"), folder.with_name(match[1])]
-    for repository in filter(_may_have_branches, repositories):
+        candidates += [folder.with_name(f"{match[1]}.git"), folder.with_name(match[1])]
+    repositories = list(filter(_may_have_branches, candidates))
+    for repository in repositories:
         from generator.core.git.run_git import try_git
 
         settings = try_git(repository, "cat-file", "blob", f"HEAD:{SETTINGS}")
         if settings.returncode == 0:
             return language_in(settings.stdout)
-        if _belongs_to_another_user(repository):
-            # Git opens a repository only for its owner, so root and the desk's user cannot read it.
-            return ""
+    if any(map(_belongs_to_another_user, repositories)):
+        return _working_clone_language(repositories)
     return None
+
+
+def _working_clone_language(repositories: list[Path]) -> str:
+    """Return the setting in the clone that the server builds from, or "" if there is none.
+
+    Git opens a repository only for its owner, so root and the desk's user read this clone instead.
+    """
+    from generator.core.git.queries import stored_setting
+
+    for repository in repositories:
+        if work := stored_setting(repository, "work"):
+            return staff_language(Path(work))
+    return ""
 
 
 def _may_have_branches(folder: Path) -> bool:

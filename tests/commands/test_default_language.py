@@ -99,6 +99,21 @@ def test_the_folders_of_a_chinese_countys_server_stay_chinese(tmp_path, monkeypa
     assert not is_english("--help")
 
 
+@pytest.mark.parametrize("folder", ["county.git", "county-desk"])
+@pytest.mark.parametrize(("setting", "expected"), [("", False), ("language: en", True)])
+def test_a_server_has_its_countys_language_for_a_user_who_does_not_own_it(
+    tmp_path, monkeypatch, folder, setting, expected
+):
+    clone = county_with(tmp_path / "county", setting)
+    repository = server_of(clone)
+    try_git(repository, "config", "cunwu.work", str(clone.rename(tmp_path / "builds")))
+    (tmp_path / folder).mkdir(exist_ok=True)
+    monkeypatch.setattr(os, "geteuid", lambda: repository.stat().st_uid + 1, raising=False)
+    monkeypatch.setenv("GIT_TEST_ASSUME_DIFFERENT_OWNER", "1")
+
+    assert is_english("install-server", folder) == expected
+
+
 def test_a_server_before_its_first_push_belongs_to_no_county(tmp_path):
     try_git(tmp_path, "init", "--bare", "county.git")
 
