@@ -38,11 +38,10 @@ test: ## lint, imports, types, and the first tier of tests, which needs Python, 
 
 quick: test
 
-# mypy runs again, for Windows and with the types of the extras. The tests often wait for servers and browsers,
-# so three workers keep two cores busy.
+# mypy runs again, for Windows and with the types of the extras.
 test-system: ## the second tier; installs Chromium, nginx, Caddy, sshd and more with apt, as root or by sudo
 	@sh scripts/setup.sh system
-	$(call types_and_tests,.venv/bin/mypy --config-file tests/whole/windows/mypy.ini && .venv/bin/mypy,-n 3 --tier system --durations 15)
+	$(call types_and_tests,.venv/bin/mypy --config-file tests/whole/windows/mypy.ini,-n 2 --tier system --durations 15)
 
 soak: ## the pipelines on real tools, walks in WebKit and under Wine, further seeds of the models, fuzzing, and every property with all its examples
 	@sh scripts/setup.sh soak

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from hypothesis import settings
-from hypothesis.internal.conjecture.providers import HypothesisProvider
+from hypothesis.internal.conjecture import providers
 from hypothesis.internal.constants_ast import Constants
 
 _SOAK, _QUICK = 100, 25
@@ -15,8 +15,9 @@ def load_profiles() -> None:
     settings.register_profile("soak", deadline=None, max_examples=_SOAK, derandomize=False)
     settings.register_profile("quick", deadline=None, max_examples=_QUICK, derandomize=True)
     settings.load_profile("quick")
-    # Hypothesis draws constants from the modules imported so far, which depend on the tests run before.
-    HypothesisProvider._local_constants = Constants()
+    # Hypothesis would parse the whole program in each worker, for constants to draw. No setting stops that.
+    providers.HypothesisProvider._local_constants = Constants()
+    providers.constants_from_imports = lambda modules: Constants()
 
 
 def scaled(in_soak: int) -> int:
