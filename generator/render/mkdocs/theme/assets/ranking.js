@@ -164,6 +164,15 @@ self.cunwuRanking = function (tables, ignoredNames, monthRange, plain) {
     }).concat(0));
   }
 
+  // The share of their tokens that the query and an entry's best title have in common, ignored words included.
+  function likenessOf(entry, query) {
+    return Math.max.apply(null, entry.titles.map(function (title) {
+      var tokens = title.split(" ").slice(1), rest = tokens.slice();
+      query.forEach(function (token) { if (rest.includes(token)) rest.splice(rest.indexOf(token), 1); });
+      return 2 * (tokens.length - rest.length) / (tokens.length + query.length);
+    }).concat(0));
+  }
+
   // The weighted mean of `value` over the terms.
   function meanOf(wanted, value) {
     var sum = 0, weights = 0;
@@ -187,12 +196,15 @@ self.cunwuRanking = function (tables, ignoredNames, monthRange, plain) {
     var wanted = termsOf(query);
     if (!wanted.some(function (term) { return term.count; })) wanted = termsOf(fromPinyin(query));
     var subjects = wanted.filter(function (term) { return !term.isWeak; }), scored = [];
-    if (!subjects.length) subjects = wanted;
+    // If all its terms are weak, only the small words of a query tell "how much is left" from "how much is left to pay".
+    var isVague = !subjects.length, tokens = tokensOf(query).slice(0, LONGEST_QUERY);
+    if (isVague) subjects = wanted;
     entries.forEach(function (entry, n) {
       if (!isCurrent(entry.result) || !subjects.some(function (term) { return term.matches[n]; })) return;
       var match = meanOf(wanted, function (term) { return term.matches[n]; });
       var isAside = Boolean(entry.result.answer) && !isAbout(n, subjects);
-      scored.push({ n: n, isAside: isAside, score: match * (1 + entry.bonus + (isAside ? ASIDE : 0) + FOCUS * focusOf(entry, wanted)) });
+      var focus = isVague ? likenessOf(entry, tokens) : focusOf(entry, wanted);
+      scored.push({ n: n, isAside: isAside, score: match * (1 + entry.bonus + (isAside ? ASIDE : 0) + FOCUS * focus) });
     });
     scored.sort(function (one, other) { return other.score - one.score || one.n - other.n; });
     var best = scored[0], kept = scored.filter(function (hit) { return hit.score >= LEAST * best.score; });
