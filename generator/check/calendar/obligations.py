@@ -117,10 +117,10 @@ class Obligation(NamedTuple):
     @property
     def hold(self) -> Hold | None:
         """Return why a pipeline keeps the names of the record, a list of persons, offline."""
-        for line in self.lines:
-            if line.hold:
-                return None if self.resource is None or self.resource.shows_only_totals else line.hold
-        return None
+        hold = next((line.hold for line in self.lines if line.hold), None)
+        if hold is None or self.resource is None or self.resource.shows_only_totals:
+            return None
+        return hold
 
     @property
     def is_open(self) -> bool:

@@ -7,7 +7,7 @@ word, such as 支出 (spending), before a figure, so it gets such figures only f
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from generator.core.values.per_village import per_village
@@ -55,9 +55,9 @@ def answer_text(answer: Answer | None) -> AnswerText | None:
     return AnswerText(answer.sentence, answer.details, answer.remarks)
 
 
-def neutral_items(summaries: Iterable[LedgerSummary]) -> set[str]:
+def neutral_items(summaries: Mapping[str, LedgerSummary]) -> set[str]:
     """Return the names of the items that have unclassified money in one of the ``summaries``."""
-    return {summary.resource.item.name for summary in summaries if summary.unclassified}
+    return {item for item, _period in neutral_periods(summaries)}
 
 
 @per_village

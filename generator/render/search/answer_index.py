@@ -65,7 +65,7 @@ def _answer_entries(village_data: VillageData) -> Iterator[dict[str, object]]:
     If an item has unclassified money, its entries have only their text, and the key "neutral" lists the whole
     entry. A program that reads a figure therefore cannot mistake money in or out for income or spending.
     """
-    neutral = neutral_items(village_data.summaries.values())
+    neutral = neutral_items(village_data.summaries)
     for answer, until in _searchable(village_data):
         entry = _entry(village_data, answer, until)
         if answer.item in neutral:

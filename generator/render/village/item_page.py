@@ -109,7 +109,7 @@ class CategoryAnswers(NamedTuple):
 
 def item_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
     """Yield a page for each item that the village shows."""
-    neutral = neutral_items(village_data.summaries.values())
+    neutral = neutral_items(village_data.summaries)
     for item in village_data.shown_items():
         url = village_data.item_url(item.name)
         view = item_view(village_data, item)

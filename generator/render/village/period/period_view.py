@@ -286,7 +286,7 @@ def period_view(
     obligation = village_data.obligations.get(resource.path)
     is_public = village_data.page_table(resource) is not None
     title = resource_title(resource)
-    is_named = resource.item.is_document and title != resource.title
+    is_named = title != resource.title
     subtitle = subtitle_of(resource, village_data.summaries.get(resource.path), is_named=is_named)
     if resource.path in village_data.closed:
         subtitle = ""  # The item's question asks for the names, which are no longer shown.

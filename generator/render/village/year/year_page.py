@@ -169,7 +169,7 @@ def year_pages(village_data: VillageData, renderer: Renderer) -> Iterator[Page]:
     """
     section = year_url(village_data)
     years = ledger_years(village_data)
-    neutral = neutral_items(village_data.summaries.values())
+    neutral = neutral_items(village_data.summaries)
     for year in years:
         listing = year_payments(village_data, year.year)
         view = year_view(village_data, year, years, listing)

@@ -121,8 +121,12 @@ self.cunwuRanking = function (tables, ignoredNames, monthRange, plain) {
     return areFree && (termOf(phraseAt(tokens, at, 2)).count > 0 || !listedSize(tokens, at) && !listedSize(tokens, at + 1));
   }
 
-  function termsOf(query) {
-    var tokens = tokensOf(query).slice(0, LONGEST_QUERY), found = new Map();
+  function queryTokens(query) {
+    return tokensOf(query).slice(0, LONGEST_QUERY);
+  }
+
+  function termsOf(tokens) {
+    var found = new Map();
     for (var at = 0, size; at < tokens.length; at += size) {
       size = isPair(tokens, at) ? 2 : listedSize(tokens, at) || 1;
       // Two synonyms are one term, or their meaning would count twice.
@@ -193,11 +197,12 @@ self.cunwuRanking = function (tables, ignoredNames, monthRange, plain) {
   // Returns the results, best first; whether the first has nearly all words of the query, and whether it answers
   // another question; and the terms, for `marksIn`.
   function search(query, isCurrent) {
-    var wanted = termsOf(query);
-    if (!wanted.some(function (term) { return term.count; })) wanted = termsOf(fromPinyin(query));
+    var tokens = queryTokens(query);
+    if (!termsOf(tokens).some(function (term) { return term.count; })) tokens = queryTokens(fromPinyin(query));
+    var wanted = termsOf(tokens);
     var subjects = wanted.filter(function (term) { return !term.isWeak; }), scored = [];
     // If all its terms are weak, only the small words of a query tell "how much is left" from "how much is left to pay".
-    var isVague = !subjects.length, tokens = tokensOf(query).slice(0, LONGEST_QUERY);
+    var isVague = !subjects.length;
     if (isVague) subjects = wanted;
     entries.forEach(function (entry, n) {
       if (!isCurrent(entry.result) || !subjects.some(function (term) { return term.matches[n]; })) return;
