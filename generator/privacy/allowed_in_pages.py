@@ -47,11 +47,17 @@ class PageAllowances(NamedTuple):
 
         explained: set[tuple[str, str]] = set()
         for (slugs, kind), names in files.items():
-            by_file = {name: identifiers_in(name, read(name), kind, offices) for name in names}
+            # A leak's path is redacted if it contains an identifier. Such a file cannot be read, so nothing
+            # explains its leaks.
+            by_file = {
+                name: identifiers_in(name, content, kind, offices)
+                for name in names
+                if (content := read(name))
+            }
             shown = {identifier for identifiers in by_file.values() for identifier in identifiers}
             folders = [folder for slug in slugs for folder in self.folders[slug]]
             refused = not_in_allowed_records(shown, kind, folders, self.allowlist, self.day)
-            explained.update((name, kind) for name in names if refused.isdisjoint(by_file[name]))
+            explained.update((name, kind) for name in by_file if refused.isdisjoint(by_file[name]))
         return [leak for leak in leaks if (leak.file, leak.kind) not in explained]
 
     def _villages_allowing(self, leak: Leak) -> tuple[str, ...]:

@@ -13,6 +13,7 @@ from generator.core.values.item import FORMATS
 from generator.privacy.allowlist import Allowlist
 from generator.privacy.detectors.normalise import normalise
 from generator.privacy.extractors.extract import read_file
+from generator.privacy.output_limits import DOWNLOAD_LIMITS, DOWNLOADS
 from generator.privacy.piece_hits import hits_in
 from generator.read.folders.stored_files import format_of
 from generator.read.formats.text_piece import Notice, Piece, PieceRow
@@ -21,9 +22,10 @@ _SEPARATORS = re.compile(r"[\W_]+")
 
 
 def identifiers_in(name: str, content: bytes, kind: str, offices: frozenset[str]) -> set[str]:
-    """Return the identifiers of one ``kind`` in a file, without their separators."""
+    """Return the identifiers of one ``kind`` in a site's file, without their separators."""
     identifiers = set()
-    for extracted in read_file(name, content):
+    limits = DOWNLOAD_LIMITS if name in DOWNLOADS else None
+    for extracted in read_file(name, content, limits):
         if isinstance(extracted, Notice):
             continue
         for piece, hit in hits_in(extracted, offices):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -13,6 +14,7 @@ from generator.privacy.allowed_in_pages import page_allowances
 from generator.privacy.allowlist import load_allowances
 from generator.privacy.scan.privacy_gate import PrivacyGate
 from generator.privacy.scan.scan_folder import scan_output
+from generator.publish.steps.publish_options import publish_options
 from generator.read.folders.find_files import walk_county
 from tests.support.counties import county_at, written
 from tests.support.git.repositories import Repo
@@ -63,3 +65,11 @@ def test_pages_may_show_only_the_numbers_of_allowed_cells(
 
     assert [leak.file for leak in of_village] == (["xi/index.html"] if is_refused else [])
     assert [leak.file for leak in of_site] == (["corrections/index.html"] if is_refused else [])
+
+
+def test_an_allowance_does_not_excuse_another_number_in_a_page_s_address(root: Path, tmp_path: Path):
+    page = f"xi/{UNKNOWN}/index.html"
+    written(tmp_path, page, f"<p>Call {EXPIRED}</p>")
+    options = publish_options(load_config(root), None, False, clock=Mock(today=lambda: DAY), console=Mock())
+
+    assert [leak.kind for leak in options.scan(tmp_path, {page})] == ["mobile", "mobile"]

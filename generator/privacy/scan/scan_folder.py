@@ -31,6 +31,7 @@ from generator.privacy.detectors.prefilter import may_block, may_match
 from generator.privacy.extractors.clean_text_cache import CleanTextCache
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.leaks import Leak
+from generator.privacy.output_limits import DOWNLOAD_LIMITS, DOWNLOADS
 from generator.privacy.scan.admission.admit_file import Admission
 from generator.privacy.scan.admission.county_layout import CountyLayout, is_setup
 from generator.privacy.scan.leak_scanner import LeakScanner
@@ -53,9 +54,6 @@ from generator.read.formats.text_piece import (
 # clutter: such a file is still published when it is in the wrong folder.
 _GIT_FOLDER = ".git"
 PICTURES = (".jpg", ".jpeg", ".png", ".webp", ".tif", ".tiff", ".gif", ".bmp", ".avif", ".pdf")
-# The program writes these itself, and they grow with the county. SQLite reads at most 2 GB from memory.
-_DOWNLOADS = ("downloads/county.sqlite", "downloads/county.zip")
-_DOWNLOAD_LIMITS = ReadingLimits(file_bytes=2_000_000_000, unpacked_bytes=2_000_000_000)
 
 
 class _Entry(NamedTuple):
@@ -197,13 +195,13 @@ def scan_output(
             _Entry(entry.path, entry.display_path, entry.problem, only[entry.display_path])
             for entry in entries
         ]
-    downloads = [entry for entry in entries if entry.display_path in _DOWNLOADS]
-    others = [entry for entry in entries if entry.display_path not in _DOWNLOADS]
+    downloads = [entry for entry in entries if entry.display_path in DOWNLOADS]
+    others = [entry for entry in entries if entry.display_path not in DOWNLOADS]
     tally = tally or Tally()
     scanner = LeakScanner(offices, _clean_output(offices, only_errors), only_errors=only_errors)
     clean_cache = CleanTextCache(may_block if only_errors else may_match, scanner.is_clean)
     leaks = list(_scan(others, context, tally, ReadingLimits(), scanner=scanner, clean_cache=clean_cache))
-    return [*leaks, *_scan(downloads, context, tally, _DOWNLOAD_LIMITS)] if downloads else leaks
+    return [*leaks, *_scan(downloads, context, tally, DOWNLOAD_LIMITS)] if downloads else leaks
 
 
 @lru_cache(maxsize=1)
