@@ -140,10 +140,10 @@ def publish(
     try:
         result = publish_and_report(config, target, options, clock=CLOCK, console=TERMINAL)
     except SetupError:
-        _take_down_expired_lists(root, target, options, pushes=pushes)
+        _take_down(root, target, options, pushes=pushes)
         raise
     if isinstance(result, ReleaseProblems):
-        _take_down_expired_lists(root, target, options, pushes=pushes)
+        _take_down(root, target, options, pushes=pushes)
         raise SystemExit(1)
     try:
         if pushes:
@@ -156,7 +156,7 @@ def publish(
             warn(line)
 
 
-def _take_down_expired_lists(root: Path, target: Path, options: PublishOptions, *, pushes: bool) -> None:
+def _take_down(root: Path, target: Path, options: PublishOptions, *, pushes: bool) -> None:
     # Imported late, because only a refused publication needs the steps of a deployment.
     from generator.audit.build_step.county_audit import AUDIT_STEP
     from generator.publish.deploy.deploy_county import take_down_after_refusal

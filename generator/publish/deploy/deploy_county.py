@@ -4,7 +4,8 @@ A server's first publication of a day and a pipeline's scheduled run examine eve
 is new.
 
 A job is "staged" if the code host serves the target later, once the job has ended with exit code 0. A
-"refusal" is a run that publishes nothing new. The "sweep" removes data that was purged.
+"refusal" is a run that publishes nothing new. The "takedown" that follows it removes expired lists, and
+personal data that today's rules forbid. The "sweep" removes data that was purged.
 """
 
 from __future__ import annotations
@@ -12,7 +13,7 @@ from __future__ import annotations
 import hashlib
 import shutil
 import sys
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from contextlib import nullcontext, redirect_stdout, suppress
 from pathlib import Path
 
@@ -37,6 +38,7 @@ from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import PURGES, LogKind, read_log
 from generator.core.values.shown_records import UNREACHED_NOTE
 from generator.publish.builder.build_county import AuditWithWorklist
+from generator.publish.builder.build_report import BuildReport
 from generator.publish.builder.write_output import require_own_output
 from generator.publish.deploy.compressed_pages import compress_pages
 from generator.publish.deploy.deploy_job import PROBLEMS_NOTE, DeployJob, DeployResult, JobRun, StepError
@@ -48,6 +50,7 @@ from generator.publish.deploy.last_publication import (
     LastPublication,
     built_commits,
     last_publication,
+    may_need_takedown,
 )
 from generator.publish.deploy.lists_clone import fetch_lists, named_lists_folder
 from generator.publish.deploy.main_checkout import (
@@ -82,7 +85,7 @@ from generator.publish.storage.release_folders import (
     log_line_number,
     require_links,
 )
-from generator.publish.storage.village_trees import TREES, trees_of
+from generator.publish.storage.village_trees import TREES
 from generator.read.registers.receipt_store import ERASED
 
 # Findings that a new copy of the pages repairs.
@@ -123,7 +126,7 @@ def deploy_county(
                     run.publish(clone)
                 if not run.outcome.is_served:
                     run.discard_built_site()
-                    run.take_down_expired_lists(clone)
+                    run.take_down(clone)
                 run.update_mirrors()
             finally:
                 run.finish_build()
@@ -139,7 +142,7 @@ def deploy_county(
 
 
 def take_down_after_refusal(steps: JobSteps, *, pushes: bool) -> None:
-    """Remove the expired lists from a site that ``cunwu publish`` has refused to replace.
+    """Run the takedown for a site that ``cunwu publish`` has refused to replace.
 
     The log entry of the removal is committed to the main branch, and with ``pushes`` also pushed.
     """
@@ -147,13 +150,12 @@ def take_down_after_refusal(steps: JobSteps, *, pushes: bool) -> None:
     run = _Deployment(steps)
     with suppress(StepError), run.step(""):
         served = current_release(job.target)
-        trees = trees_of(served).values() if served else ()
-        if not any(tree.metadata.lists for tree in trees) or not head_commit(job.root):
+        if served is None or not head_commit(job.root) or not may_need_takedown(job.root, served):
             return
         clone = WorkClone.at(job.root)
         run.job = job._replace(branch=job.branch or find_main_branch(job.root))
         with file_lock(clone.store / "cunwu.lock", lambda: None):
-            run.take_down_expired_lists(clone if pushes else clone._replace(origin=""))
+            run.take_down(clone if pushes else clone._replace(origin=""))
             if run.has_republished:
                 run.update_mirrors()
 
@@ -269,8 +271,8 @@ class _Deployment(JobRun):
             require_own_output(self.job.root, (site,))
             remove_file(site)
 
-    def take_down_expired_lists(self, clone: WorkClone) -> None:
-        """After a refusal, republish the last published commit if a list has expired, or warn about it."""
+    def take_down(self, clone: WorkClone) -> None:
+        """After a refusal, republish the last published commit if part of it must go, or warn about that."""
         job = self.job
         served = None if job.is_staged else current_release(job.target)
         if served is None and not job.is_staged:
@@ -280,21 +282,27 @@ class _Deployment(JobRun):
         else:
             tip = published_tip(clone, job.branch, served)
         news = _(
-            "Cannot tell whether an expired list is still online: "
+            "Cannot tell whether an expired list or other personal data is still online: "
             "fix the problem above at once, and publish again"
         )
         with suppress(StepError), self.step(""), last_publication(job.root, tip, served) as last:
-            notices = _hold_lists(job._replace(root=last.root), last.tip) if last is not None else []
-            is_due = last is not None and last.has_expired_list(job.day)
-            if last is None or not (is_due or self._may_be_undelivered(last)):
+            if last is None:
                 return
-            if is_due:
+            notices = _hold_lists(job._replace(root=last.root), last.tip)
+            has_expired_list = last.has_expired_list(job.day)
+            is_due = last.end_allowances(job.day) or has_expired_list or self._may_be_undelivered(last)
+            if not (is_due or last.is_of_other_version()):
+                return
+            if has_expired_list:
                 news = _(
                     "An expired list is still online and could not be taken down: "
                     "fix the problem above at once, and publish again"
                 )
             if not self._has_committed:  # else it is the log that cannot be pushed
-                self._republish(clone, last)
+                again, report = self._rebuild(last)
+                if not (is_due or report.withheld):
+                    return
+                self._republish(clone, last, again, report)
                 self._report(notices)
         if self.has_republished and job.is_staged and job.bucket:
             # The upload is still to come, and may fail.
@@ -304,7 +312,7 @@ class _Deployment(JobRun):
             )
         elif self.has_republished:
             news = _(
-                "No new change was published; only expired lists were taken down. "
+                "No new change was published; only expired lists or personal data were taken down. "
                 "Fix what the publication reported, and push again"
             )
         self.console.warn(news)
@@ -322,19 +330,23 @@ class _Deployment(JobRun):
         # A code host may have ignored the deployment that took a list down.
         return REFUSED in last.trailers
 
-    def _republish(self, clone: WorkClone, last: LastPublication) -> None:
-        self.console.say(
-            "== " + _("Taking expired lists down: publishing the last published commit again as of today")
-        )
+    def _rebuild(self, last: LastPublication) -> tuple[_Deployment, BuildReport]:
+        """Build the last published commit as of today; return the run that can publish it, and its report."""
+        self.console.say("== " + _("Checking the last published commit for expired lists and personal data"))
         job = self.job._replace(root=last.root, check_format="text", summary=None, is_takedown=True)
-        if job.is_staged:
-            (job.target / CURRENT).unlink(missing_ok=True)
         again = _Deployment(self.steps._replace(job=job))
         copy = WorkClone.at(job.root)
         if last.restore_lists(job.lists_address, job.branch):
             again._fetch_receipts(copy, "")
-        again._scan("")
-        again._build()
+        return again, again._build()
+
+    def _republish(
+        self, clone: WorkClone, last: LastPublication, again: _Deployment, report: BuildReport
+    ) -> None:
+        job = again.job
+        if job.is_staged:
+            (job.target / CURRENT).unlink(missing_ok=True)
+        again._scan("", {error.place.file for village in report.withheld for error in village.errors})
         if again.exit_code and job.is_staged:
             return
         again._verify_history()
@@ -455,21 +467,21 @@ class _Deployment(JobRun):
                     self.steps.fetch_receipts()
                 clone.write_note("cunwu-receipts", state)
 
-    def _scan(self, examined: str) -> None:
+    def _scan(self, examined: str, withheld: Container[str] = ()) -> None:
         if examined and self.job.is_server:
             return
         with (
             self.step(_("the scan for personal data did not finish; see above"), title=_("Personal data")),
             redirect_stdout(sys.stderr),
         ):
-            is_clean = self.steps.scan(examined)
+            is_clean = self.steps.scan(examined, withheld)
             if not is_clean and examined and self.job.is_pipeline:
                 # Judge by the current files, as without a cache: a later commit may have removed the value.
                 is_clean = self.steps.scan("")
             if not is_clean:
                 raise StepError(_("there is personal data that must not be published; see above"))
 
-    def _build(self, *, is_whole: bool = False) -> None:
+    def _build(self, *, is_whole: bool = False) -> BuildReport:
         with self.step(_("the build failed; see above"), title=_("Build")):
             report = self.steps.build(is_whole=is_whole)
             if self.job.is_staged and self._cache and self._cache.forget(report.unbuilt):
@@ -488,6 +500,7 @@ class _Deployment(JobRun):
                     "everything else was published"
                 )
             )
+        return report
 
     def _name_unenforced_rules(self) -> None:
         from generator.publish.push.push_rules import unenforced_rules

@@ -6,6 +6,7 @@ The steps that most pushes do not need are imported late.
 from __future__ import annotations
 
 import os
+from collections.abc import Container
 from typing import NamedTuple
 
 from generator.core.language import for_user, in_user_language
@@ -45,8 +46,11 @@ class JobSteps(NamedTuple):
 
         fetch_receipts(self.job.root, self.job.lists_address, self.console, repairs=self.job.is_night)
 
-    def scan(self, since: str) -> bool:
-        """Return whether the commits after ``since``, or for "" all files, are free of personal data."""
+    def scan(self, since: str, withheld: Container[str] = ()) -> bool:
+        """Return whether the commits after ``since``, or for "" all files, are free of personal data.
+
+        The files ``withheld`` do not count, because the build has left out their villages.
+        """
         from generator.check.reports.leak_report import ErasedPushError, find_leaks, print_leaks
 
         try:
@@ -62,7 +66,7 @@ class JobSteps(NamedTuple):
             self.console.warn(str(error))
             return False
         print_leaks(leaks, tally, self.console)
-        return not has_errors(leaks)
+        return not has_errors(leak for leak in leaks if leak.file not in withheld)
 
     def build(self, *, is_whole: bool) -> BuildReport:
         """Build the site."""

@@ -1,4 +1,4 @@
-"""Checks out the last published commit in a temporary clone, to expire its lists if newer ones are refused.
+"""Checks out the last published commit in a temporary clone, for a takedown while newer ones are refused.
 
 A served manifest names that commit. A code host has only the log, so there the log's commit names it.
 """
@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from generator.core.config.county_config import load_config
+from generator.core.config.engine_version import engine_version
 from generator.core.git.queries import reaches
 from generator.core.git.run_git import git_lines, git_output, git_text, run_git, try_git
 from generator.core.language import _
@@ -23,6 +24,8 @@ from generator.core.values.finding import HaltError, SetupError
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import PURGES, LogKind, read_log, state_after
 from generator.core.values.shown_records import UNREACHED_NOTE
+from generator.privacy.allowlist import FILE as ALLOWLIST
+from generator.privacy.allowlist import load_allowances
 from generator.privacy.purge.id_digest import id_digest
 from generator.privacy.purge.purge_record import list_records, read_purge_record, record_digests
 from generator.privacy.purge.replacements import Replacements, by_digest
@@ -77,6 +80,26 @@ class LastPublication(NamedTuple):
             return shows_ended_list(self.log, state_after(self.log.entries), registers, day)
         return any(expired_lists(tree, day, registers) for tree in trees_of(self.served).values())
 
+    def end_allowances(self, today: date) -> bool:
+        """Return whether an allowance has expired or was withdrawn since; if so, use the newest allowlist."""
+        from generator.privacy.scan.scan_git import allowances_at
+
+        published = load_allowances(self.root)
+        try:
+            newest = allowances_at(self.root, self.tip)
+        except SetupError:
+            # A typo in the allowlist withdraws nothing.
+            newest = published
+        if set(published.in_force(self.log.entries[-1].as_of)) <= set(newest.in_force(today)):
+            return False
+        if newest != published:
+            run_git(self.root, "restore", "--source", self.tip, "--", ALLOWLIST)
+        return True
+
+    def is_of_other_version(self) -> bool:
+        """Return whether another version of the program scanned the site, and may have missed a leak."""
+        return self.log.entries[-1].engine != engine_version()
+
     def restore_lists(self, address: str, branch: str) -> bool:
         """Check the lists out as they were published, and return whether that worked.
 
@@ -102,11 +125,20 @@ class LastPublication(NamedTuple):
         return False
 
 
+def may_need_takedown(root: Path, served: Path) -> bool:
+    """Return whether ``served`` has lists, or may have passed other privacy rules than today's."""
+    return (
+        any(tree.metadata.lists for tree in trees_of(served).values())
+        or manifest_in(served).facts.get("engine") != engine_version()
+        or bool(git_output(root, "rev-list", "-1", "--all", "--", ALLOWLIST))
+    )
+
+
 @contextmanager
 def last_publication(root: Path, tip: str, served: Path | None) -> Iterator[LastPublication | None]:
-    """Yield what was last published of the history of ``tip``, None if no list was; raises HaltError."""
+    """Yield what was last published of the history of ``tip``, None if it may stay; raises HaltError."""
     logged = _log_commit(root, tip)
-    if not (any(tree.metadata.lists for tree in trees_of(served).values()) if served else logged):
+    if not (may_need_takedown(root, served) if served else logged):
         yield None
         return
     trailers = dict(_TRAILER.findall(git_output(root, "log", "-1", "--format=%B", logged) or ""))

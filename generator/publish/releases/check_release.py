@@ -15,12 +15,13 @@ from types import MappingProxyType
 
 from generator.core.system.parallel_map import parallel_map
 from generator.core.values.finding import Finding, Place
+from generator.core.values.manifest import NAME as MANIFEST
 from generator.privacy.leaks import Leak
 from generator.publish.releases.stage_release import StagedRelease, names_in, part_at
 from generator.publish.site_size import HostUsage
 from generator.publish.storage.precompress import ASSETS, compress
 from generator.publish.storage.release_folders import read_rules, walk_files
-from generator.publish.storage.village_trees import VillageTree
+from generator.publish.storage.village_trees import VillageTree, trees_of
 
 # A function that scans the given files of a folder for personal data. It runs in worker processes if many
 # villages are new. If the files are passed as a mapping, its values are contents that are already in memory.
@@ -92,6 +93,18 @@ def leaks_of_reused(
     portal_files -= {path for path, digest in staged.manifest.files.items() if passed.get(path) == digest}
     if portal_files:
         yield from _errors(scan(staged.folder, portal_files))
+
+
+def leaking_parts(release: Path, scan: Scan, rules_digest: str) -> set[str]:
+    """Return the manifests' paths of the villages, and the portal, in which today's rules find a leak."""
+    if rules_digest and read_rules(release) == rules_digest:
+        return set()
+    trees = list(trees_of(release).values())
+    leaks = parallel_map(partial(_leaks_of_tree, scan), trees)
+    parts = {tree.metadata.part for tree, found in zip(trees, leaks, strict=True) if found}
+    if _errors(scan(release, set(names_in(release / MANIFEST)))):
+        parts.add(MANIFEST)
+    return parts
 
 
 def precompress_portal(staged: StagedRelease) -> int:

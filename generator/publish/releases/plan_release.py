@@ -7,7 +7,7 @@ metadata. A "record" here is one data file. A village is "held" while a rollback
 from __future__ import annotations
 
 import shutil
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from datetime import date
 from pathlib import Path
 from typing import NamedTuple
@@ -91,13 +91,17 @@ def plan_release(
     *,
     day: date,
     keeps_rollback: bool,
+    find_leaking: Callable[[Path], Collection[str]],
     dropped: Collection[str] = (),
 ) -> ReleasePlan:
     """Return what to publish on ``day``; the villages ``dropped`` may lose pages.
 
     Expired lists of persons are removed from kept pages. No page from before a purge is kept, because it may
-    contain the erased data. Raises HaltError if the private repository is unreachable, this machine has no
-    old pages to keep, and publishing would needlessly leave out lists or receipts.
+    contain the erased data. Nor is a village or portal in which ``find_leaking`` finds personal data; that
+    also ends a rollback.
+
+    Raises HaltError if the private repository is unreachable, this machine has no old pages to keep, and
+    publishing would needlessly leave out lists or receipts.
     """
     line = log_line_number(change.served) if change.served is not None else 0
     is_rollback = 0 < line <= len(log.entries) and log.entries[line - 1].kind == LogKind.ROLLBACK
@@ -113,12 +117,15 @@ def plan_release(
             )
         )
     wanted = {village.slug: village for village in (*unreached, *change.losses())}
+    leaking = find_leaking(change.served) if change.served and may_keep and (wanted or held) else ()
+    if leaking:
+        held = set()
     for folder in sorted(held & change.slugs.keys()):
         wanted[change.slugs[folder]] = KeptVillage(change.slugs[folder], folder, KeepReason.ROLLBACK)
     kept: list[KeptVillage] = []
     lost: list[KeptVillage] = []
     for village in wanted.values():
-        if may_keep and village.slug not in dropped:
+        if may_keep and village.slug not in dropped and village.part not in leaking:
             kept.append(village)
         else:
             lost.append(village)
@@ -129,7 +136,7 @@ def plan_release(
     rolled_back = [village.folder for village in kept if is_rollback or village.folder in was_held]
     kept_roots = _kept_roots(change, target, kept, day, registers)
     roots |= kept_roots
-    files, carried = _portal_files(change, kept, is_back=bool(rolled_back))
+    files, carried = _portal_files(change, kept, is_back=bool(rolled_back), has_leak=MANIFEST in leaking)
     records = change.served_records(left_out)
     new_parts = [manifest_path for manifest_path in roots if manifest_path not in kept_roots]
     notice = ReleaseNotice(
@@ -234,16 +241,18 @@ def _kept_roots(
 
 
 def _portal_files(
-    change: SiteChange, kept: Sequence[KeptVillage], *, is_back: bool
+    change: SiteChange, kept: Sequence[KeptVillage], *, is_back: bool, has_leak: bool
 ) -> tuple[dict[str, str], frozenset[str]]:
     """Return the files outside the villages, and those of them that come from the served release.
 
     Kept pages still need their old styles and scripts. The whole old portal is kept while any village is
     rolled back, because its search, feeds and downloads quote the villages. It is also kept while a village's
-    slug has disappeared or was taken by another village, so that its links keep working.
+    slug has disappeared or was taken by another village, so that its links keep working. It is never kept
+    if it ``has_leak``.
     """
     built, former = change.built.files, change.former.files
-    if is_back or any(village.reason in (KeepReason.GONE, KeepReason.TAKEN) for village in kept):
+    is_wanted = is_back or any(village.reason in (KeepReason.GONE, KeepReason.TAKEN) for village in kept)
+    if is_wanted and not has_leak:
         return {path: built[path] for path in built if path.startswith(_ASSETS)} | former, frozenset(former)
     carried = {
         path: former[path] for path in former if kept and path.startswith(_ASSETS) and path not in built

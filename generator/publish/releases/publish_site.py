@@ -38,7 +38,7 @@ from generator.core.values.shown_records import shown_after
 from generator.core.values.village import Village
 from generator.publish.display_periods import PublicationRegisters
 from generator.publish.log.log_file import LogFile, open_log, purge_lines
-from generator.publish.releases.check_release import ReleaseProblems, Scan, precompress_portal
+from generator.publish.releases.check_release import ReleaseProblems, Scan, leaking_parts, precompress_portal
 from generator.publish.releases.fill_release import ReleaseRules, fill_release
 from generator.publish.releases.kept_villages import SiteChange
 from generator.publish.releases.last_days import link_last_days
@@ -133,10 +133,14 @@ class PublishOptions(NamedTuple):
     branch: str = ""
     # The code host whose Pages will serve the site. A site beyond its size limit is refused.
     pages_host: str = ""
-    # Whether the publication only removes expired lists, and so ignores all size limits.
+    # Whether the publication only removes expired lists or personal data, and so ignores all size limits.
     is_takedown: bool = False
     # False for a host that would not serve the assets' .gz and .br files.
     has_compressed_copies: bool = True
+
+    def find_leaking(self, release: Path) -> set[str]:
+        """Return the ``leaking_parts`` of an earlier release."""
+        return leaking_parts(release, self.scan, self.rules_digest)
 
 
 class PublishResult(NamedTuple):
@@ -224,6 +228,7 @@ def publish_site(
             registers,
             day=options.day,
             keeps_rollback=options.only_changes,
+            find_leaking=options.find_leaking,
             dropped=options.dropped,
         )
         entry = log.entry_for(plan.manifest, plan.records, moment)
@@ -282,7 +287,8 @@ def publish_site(
 def _require_no_loss(change: SiteChange, log: LogFile) -> None:
     """Raise HaltError if a code host, which replaces its whole site, would lose pages by mistake.
 
-    The previous site then stays online, and the run removes its expired lists. After a purge it may not stay.
+    The previous site then stays online, and the run removes its expired lists and its leaks. After a purge
+    it may not stay.
     """
     if log.last_purge == len(log.entries):
         return

@@ -47,7 +47,7 @@ def notice_lines(notice: ReleaseNotice, target: Path) -> Iterator[str]:
         if village.reason is not KeepReason.ROLLBACK:
             message = _(
                 "Published pages of {slug} were taken down (because of --drop, "
-                "or because no old page may stay after a purge): {why}"
+                "a purge, or personal data in the old pages): {why}"
             )
             yield message.format(slug=village.slug, why=_why(village))
     if notice.waiting:

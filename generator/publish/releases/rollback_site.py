@@ -102,7 +102,8 @@ def keep_rollback(
 
     Lists of persons that expired meanwhile are removed from the live release, with a new log entry.
 
-    The result is also None if the live release is not a rollback, or if personal data was erased since.
+    The result is also None if the live release is not a rollback, if personal data was erased since, or if
+    today's rules find some in it.
     """
     served = current_release(target)
     if served is None or not is_unchanged_since_rollback(config, target):
@@ -112,7 +113,7 @@ def keep_rollback(
         number = log_line_number(served)
         erased = {note.digest for note in county_erasures(config.root, config.settings.lists.folder)}
         is_purged = not erased <= {entry.record for entry in log.entries}
-        if log.entries[number - 1].kind != LogKind.ROLLBACK or is_purged:
+        if log.entries[number - 1].kind != LogKind.ROLLBACK or is_purged or options.find_leaking(served):
             return None
         # Copy into the repository any log entry that only the live site has.
         log.write(config.root)

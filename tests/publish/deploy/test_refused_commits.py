@@ -1,4 +1,4 @@
-"""While the newest commits are refused, lists still expire, and nothing else changes."""
+"""While the newest commits are refused, lists and allowances still expire, and nothing else changes."""
 
 from __future__ import annotations
 
@@ -12,8 +12,12 @@ import pytest
 from PIL import Image
 
 from generator.core.git.remote.receipt_refs import RECEIPTS
+from generator.core.values.finding import Severity
 from generator.core.values.publication_log import NAME as LOG
 from generator.core.values.publication_log import read_log
+from generator.privacy.allowlist import FILE as ALLOWLIST
+from generator.privacy.leaks import Leak
+from generator.privacy.scan.privacy_gate import PrivacyGate
 from generator.publish.deploy.deploy_job import PROBLEMS_NOTE
 from generator.publish.site_size import HOST_LIMITS
 from generator.render.data import load_village
@@ -37,7 +41,7 @@ class Host(HookedServer):
         self.commit()
         self.git("push", "--quiet", "--force", "origin", "main")
 
-    def deploy(self, road: str, day: int, code: int, branch: str = "main") -> str:
+    def deploy(self, road: str, day: int, code: int, branch: str = "main", *, verifies: bool = True) -> str:
         """Publish on that day of October, from a new clone."""
         for folder in (self.work.parent, *[self.www] * (road == "staged")):
             shutil.rmtree(folder, ignore_errors=True)
@@ -49,7 +53,7 @@ class Host(HookedServer):
                 done = self.on_server("deploy", self.www)
             output = done.stdout + done.stderr
             assert done.returncode == code, output
-            if code == 0 or "只撤下了" in output:
+            if verifies and (code == 0 or "只撤下了" in output):
                 self.verify()
         return output
 
@@ -126,6 +130,38 @@ def test_a_list_expires_and_nothing_of_the_refused_commit_is_published(county: H
 
     assert county.shows() == (False, True, True)
     assert county.is_uncorrected()
+
+
+@pytest.mark.parametrize(("road", "code", "is_withdrawn"), [("staged", 0, False), ("gitea", 1, True)])
+def test_a_number_leaves_the_site_with_its_allowance(county: Host, road: str, code: int, is_withdrawn: bool):
+    add_phone_number(county)
+    until = "2026-12-31" if is_withdrawn else "2026-10-02"
+    entry = f"file: {LEDGER}, kind: mobile, until: {until}, reason: 值班, role: 主任"
+    county.write(ALLOWLIST, f"allow: [{{{entry}}}]")
+    county.send()
+    county.deploy(road, 2, 0)
+    if is_withdrawn:
+        county.git("rm", "--quiet", ALLOWLIST)
+        county.send()
+
+    # The village's corrections leave the site with it, which a verification reports.
+    county.deploy(road, 3, code, verifies=False)
+
+    assert not (county.www / "current/zhuyuan").exists()
+    assert county.shows() == (True, True, True)
+
+
+def test_a_code_host_loses_a_village_in_whose_pages_a_newer_scan_finds_a_leak(county: Host, monkeypatch):
+    def newer_scan(_gate, village, _files):
+        return [Leak(PAGE, "mobile", Severity.ERROR)] if village.slug == "zhuyuan" else []
+
+    monkeypatch.setattr(PrivacyGate, "leaks_of_files", newer_scan)
+    monkeypatch.setattr("generator.publish.deploy.last_publication.engine_version", lambda: "99.0")
+
+    county.deploy("staged", 2, 0)
+
+    assert not (county.www / "current/zhuyuan").exists()
+    assert county.shows() == (True, True, True)
 
 
 LOSSES = {
