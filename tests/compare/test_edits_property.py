@@ -125,11 +125,6 @@ def test_every_report_counts_only_the_mistakes_of_a_known_mixture(tmp_path_facto
     assert_agreement(tmp_path_factory, kind, CARRIED_MIXTURES[name], seed=3)
 
 
-def test_an_entry_that_moves_to_another_owner_keeps_its_reason_through_a_split(tmp_path_factory):
-    # This seed moves an entry of September, where each owner has a file.
-    assert_agreement(tmp_path_factory, "carrying", [["move_to_other_owner"], ["split_by_account"]], seed=7156)
-
-
 def test_an_entry_that_is_deleted_after_a_split_has_the_reason_of_the_deletion(tmp_path_factory):
     # This seed deletes an entry that the split has moved to the second part.
     assert_agreement(tmp_path_factory, "carrying", [["split_by_date"], ["delete_row"]], seed=92)

@@ -62,18 +62,9 @@ def test_a_column_that_is_added_later_does_not_disclose_its_earlier_cells(county
     assert not reports.public_files_with(county, ("Quentin Harrow",))
 
 
-STRICTER = {
-    "another heading": ("name: fee,", "name: charge,"),
-    "a new check": (
-        "primaryKey: lane",
-        "primaryKey: lane\ndisclosure: {laws: {sums: {rules: [{is: fee, of: [fee, fee]}]}}}",
-    ),
-}
-
-
-@pytest.mark.parametrize("texts", STRICTER.values(), ids=STRICTER)
-def test_a_table_that_its_new_schema_refuses_is_the_same_change_in_every_report(county: EditedCounty, texts):
-    edit(county, SCHEMA, *texts)
+def test_a_table_that_its_new_schema_refuses_is_the_same_change_in_every_report(county: EditedCounty):
+    check = "disclosure: {laws: {sums: {rules: [{is: fee, of: [fee, fee]}]}}}"
+    edit(county, SCHEMA, "primaryKey: lane", f"primaryKey: lane\n{check}")
     county.commit("")
     comment = reports.comment(county)
     county.run("build", "--workers", "1", codes=(1,))

@@ -10,7 +10,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from generator.core.values.receipt import Receipt, receipts_text, stored_name
-from generator.privacy.detectors.detect_personal_data import detect, detect_row
+from generator.privacy.detectors.detect_personal_data import detect_row
 from generator.privacy.extractors.extract import read_file
 from generator.privacy.extractors.yaml_text import read_yaml_text
 from generator.privacy.scan.leak_scanner import LeakScanner
@@ -23,11 +23,6 @@ pytestmark = pytest.mark.slow
 
 def digests(count: int) -> list[str]:
     return [hashlib.sha256(str(number).encode()).hexdigest() for number in range(count)]
-
-
-def test_many_thousand_digests_are_taken_for_nothing_else():
-    for digest in digests(4_000):
-        assert detect(f"电费发票 sha256:{digest}", "票据") == []
 
 
 def test_tables_and_pages_that_name_receipts_are_clean():

@@ -263,3 +263,20 @@ def test_the_file_that_keeps_the_address_continues_the_history(
     counts = {path.rpartition("/")[2]: len(versions) for path, versions in timeline(records).by_path.items()}
 
     assert counts == dict.fromkeys(files, 1) | {heir: 2}
+
+
+def test_a_group_s_file_ends_when_its_rows_move_into_the_renamed_main_file(records: Records):
+    group, bank = (LEDGER.replace("2026-01", f"2026-01 {book}") for book in ("group 1", "bank"))
+    records.write(LEDGER, "001,鱼塘,800.00\n")
+    records.write(group, ROWS)
+    records.commit("2026-02-01")
+    (records.root / LEDGER).unlink()
+    (records.root / group).unlink()
+    records.write(bank, ROWS + "030,鱼塘,800.00\n")
+    records.commit("2026-02-09")
+
+    chains = timeline(records).by_path
+
+    assert chains.keys() == {bank, group}
+    assert [bool(version.blob) for version in chains[group]] == [True, False]
+    assert [bool(version.blob) for version in chains[bank]] == [True, True]
