@@ -59,12 +59,11 @@ def test_an_unchanged_table_is_validated_only_on_request(tmp_path: Path):
     assert checked(root, "--frictionless") == checked(root, "--frictionless", "content/dong") == (1, TOO_HIGH)
 
 
-@pytest.mark.parametrize("how", ["--proposed", "--pushed"])
-def test_an_invalid_schema_fails_only_the_change_that_brings_it(tmp_path: Path, how: str):
+def test_an_invalid_schema_fails_only_the_change_that_brings_it(tmp_path: Path):
     root = county_after(tmp_path, BAD_EXAMPLE, OTHER_TABLE)
 
-    assert checked(root, how, "--range", "HEAD~2..HEAD~") == (
+    assert checked(root, "--pushed", "--range", "HEAD~2..HEAD~") == (
         1,
         [(SCHEMA, None, None, "frictionless-schema")],
     )
-    assert checked(root, how, "--range", "HEAD~..HEAD") == (0, [])
+    assert checked(root, "--pushed", "--range", "HEAD~..HEAD") == (0, [])

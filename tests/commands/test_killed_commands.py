@@ -86,7 +86,11 @@ def kill_at_write(number: int, work: Path) -> None:
 
     def watch(event: str, arguments: tuple) -> None:
         is_opened = event == "open" and arguments[2] & os.O_WRONLY and not isinstance(arguments[0], int)
-        if is_opened or event in ("os.rename", "os.remove"):
+        if event == "os.remove" and arguments[1] >= 0:
+            # shutil.rmtree names each file relative to an open folder, which may be a temporary one.
+            folder = os.fstat(arguments[1])
+            is_write = any(os.path.samestat(folder, path.stat()) for path in work.glob("**"))
+        elif is_opened or event in ("os.rename", "os.remove"):
             is_write = Path(str(arguments[0])).absolute().is_relative_to(work)
         else:
             is_write = event == "subprocess.Popen" and bool({"add", "commit", "rm"} & set(arguments[1]))

@@ -63,12 +63,15 @@ def test_two_rows_keys_or_entries_are_never_joined(text: str):
     assert not ValuePatterns.of(["李明"]).occur_in_text(text)
 
 
-def test_a_full_cell_stays_valid_and_its_ledger_stays_up(county: Repo):
+def test_a_full_cell_stays_published_and_the_copy_that_mkdocs_built_is_deleted(county: Repo):
     changed(county.root, LEDGER, (PLAIN, f"付{NAME}{'修路' * 97}款"))
+    page = "build/mkdocs/xi/index.html"
+    written(county.root, page, f"<p>付{NAME}修路灯</p>")
 
     done = erase(county)
 
     assert done.returncode == 0, done.stderr
+    assert not (county.root / page).exists()
     assert cunwu("build", "--root", county.root, "--workers", "1").returncode == 0
     assert f"付{REMOVED}修路" in (county.root / "site/xi/finance/2026-02/index.html").read_text("utf-8")
 
@@ -116,17 +119,6 @@ def test_a_list_on_display_that_this_machine_lacks_is_not_called_clean(county: R
 
     assert done.returncode == 1
     assert "这里没有这份名单" in done.stderr
-
-
-def test_the_copy_of_the_site_that_mkdocs_built_is_deleted(county: Repo):
-    changed(county.root, LEDGER, (PLAIN, f"付{NAME}修路灯"))
-    page = "build/mkdocs/xi/index.html"
-    written(county.root, page, f"<p>付{NAME}修路灯</p>")
-
-    done = erase(county)
-
-    assert done.returncode == 0
-    assert not (county.root / page).exists()
 
 
 def test_a_private_list_in_yaml_that_still_has_the_value_is_named(county: Repo):
