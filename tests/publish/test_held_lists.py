@@ -208,11 +208,23 @@ def test_on_gitlab_a_new_list_waits_for_a_schedule_and_then_gets_all_its_days(co
     assert "days late" not in county.list_page(LONG, "en/")
 
 
-def test_an_inactive_schedule_that_is_run_by_hand_publishes_no_names(county: Host, gitlab: GitLab):
+def test_a_list_waits_for_an_active_schedule_and_ends_on_a_date_registered_later(
+    county: Host, gitlab: GitLab
+):
+    # Somebody runs an inactive schedule by hand.
     output = county.deploy(0, gitlab.run("schedule"))
 
     assert county.online() == []
     assert "Pipeline schedules" in output
+
+    gitlab.refs = ["main"]
+    county.deploy(10, gitlab.run("schedule"))
+    county.edit(REGISTER, register_line(LONG, 0, 79), register_line(LONG, 0, 19))
+    county.send(20)
+
+    county.deploy(20, gitlab.run("schedule"))
+
+    assert county.online() == [SHORT]
 
 
 def test_a_list_that_is_online_already_does_not_wait(county: Host, gitlab: GitLab):
@@ -222,18 +234,6 @@ def test_a_list_that_is_online_already_does_not_wait(county: Host, gitlab: GitLa
 
     assert county.online() == [SHORT, LONG]
     assert "hold=" not in county.page(LOG)
-
-
-def test_dates_that_a_clerk_registers_later_end_a_display_that_has_waited(county: Host, gitlab: GitLab):
-    county.deploy(0, gitlab.run())
-    gitlab.refs = ["main"]
-    county.deploy(10, gitlab.run("schedule"))
-    county.edit(REGISTER, register_line(LONG, 0, 79), register_line(LONG, 0, 19))
-    county.send(20)
-
-    county.deploy(20, gitlab.run("schedule"))
-
-    assert county.online() == [SHORT]
 
 
 def test_a_list_is_paused_even_while_the_private_repository_cannot_be_read(county: Host):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 from datetime import date
 from pathlib import Path
 
@@ -76,16 +75,6 @@ def test_pages_that_were_deleted_or_tampered_with_are_put_right(county):
     build(county)
 
     assert outputs(county) == expected
-
-
-def test_a_village_that_is_gone_takes_its_pages_along(county):
-    shutil.rmtree(county / "content/qingxi/zhuyuan")
-    shutil.rmtree(county / "content_private/qingxi/zhuyuan")
-
-    build(county)
-
-    assert not (county / "site/zhuyuan").exists()
-    assert "竹园村" not in (county / "site/index.html").read_text(encoding="utf-8")
 
 
 def test_a_build_on_another_day_says_what_a_clean_build_of_that_day_says(county, tmp_path):

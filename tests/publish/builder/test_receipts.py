@@ -55,7 +55,7 @@ def attached(built_county: Path) -> tuple[Path, str]:
     return built_county, digest
 
 
-def test_a_receipt_is_shown_beside_its_payment_and_copied_below_its_village(attached):
+def test_a_receipt_is_shown_beside_its_payment_until_one_byte_of_it_changes(attached):
     county, digest = attached
     build(county)
 
@@ -70,16 +70,8 @@ def test_a_receipt_is_shown_beside_its_payment_and_copied_below_its_village(atta
     assert "票据 1 张" in page
     assert warnings(county) == []
 
-
-def test_a_table_without_receipts_shows_no_such_column(sample_once):
-    assert "票据" not in (sample_once / PAGE).read_text(encoding="utf-8")
-
-
-def test_one_changed_byte_and_the_picture_is_never_shown(attached):
-    county, digest = attached
     path = county / "receipts" / digest[:2] / f"{digest}.jpg"
     content = bytearray(path.read_bytes())
-    build(county)
     content[-5] ^= 1
     path.write_bytes(content)
 
@@ -89,6 +81,10 @@ def test_one_changed_byte_and_the_picture_is_never_shown(attached):
     assert "<img" not in content_of(page)
     assert published(county) == []
     assert warnings(county) == ["receipt-changed"]
+
+
+def test_a_table_without_receipts_shows_no_such_column(sample_once):
+    assert "票据" not in (sample_once / PAGE).read_text(encoding="utf-8")
 
 
 def test_a_held_back_table_publishes_no_receipt(attached):

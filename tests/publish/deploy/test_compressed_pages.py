@@ -49,7 +49,9 @@ class GitLabPipeline(Pipeline):
 
 
 def _begin(folder: Path) -> None:
-    GitLabPipeline(folder).begin()
+    pipeline = GitLabPipeline(folder)
+    pipeline.connect()
+    pipeline.deploy()
 
 
 @pytest.fixture
@@ -62,7 +64,7 @@ def with_name(contents: dict[str, bytes]) -> list[str]:
 
 
 def test_only_the_changed_village_is_compressed_again(pipeline):
-    pipeline.edit(OTHER, "修剪东林", "修剪西林")
+    pipeline.edit(OTHER, "修剪竹林", "修剪西林")
     pipeline.send()
 
     with patch.object(precompress, "gzipped", wraps=precompress.gzipped) as gzipped:
@@ -114,5 +116,5 @@ def test_a_pack_with_a_forged_copy_is_replaced(pipeline, tmp_path):
 
     pipeline.deploy()
 
-    assert "维修东渠" in pipeline.copies()[PAGE].decode()
+    assert "维修水渠" in pipeline.copies()[PAGE].decode()
     assert Packer(load_config(pipeline.work), tmp_path).unpack(pack)

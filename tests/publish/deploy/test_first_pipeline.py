@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable
-from datetime import timedelta
 from pathlib import Path
 
 import pytest
@@ -16,12 +15,10 @@ from generator.read.formats.text_piece import Extracted
 from tests.support.cli import cunwu
 from tests.support.once import as_first_made
 from tests.support.publish.cached_runs import Pipeline, pages
-from tests.support.publish.hooked_server import LISTED
 from tests.support.publish.shown_county import AUGUST
 
 pytestmark = pytest.mark.slow
 
-LIST_PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 # The template holds no number, and its page has no long run of digits for the build to notice.
 SPLIT_MOBILE = "<p>{{ 100 + 39 }}<b>{{ 2 * 617 }}</b>{{ 10 * 567 }}</p>"
 
@@ -35,7 +32,9 @@ def pipeline(tmp_path_factory: pytest.TempPathFactory) -> Pipeline:
     return Pipeline(as_first_made(tmp_path_factory, _connect))
 
 
-def test_each_page_and_each_clean_source_is_scanned_once(pipeline, monkeypatch):
+def test_each_file_is_scanned_once_and_the_site_without_replacement_pages_is_reproduced(
+    pipeline, monkeypatch
+):
     # The process remembers clean files, so the ledger must differ from those of other tests.
     pipeline.edit(AUGUST, "维修水渠", "维修北渠首段")
     pipeline.send()
@@ -53,6 +52,11 @@ def test_each_page_and_each_clean_source_is_scanned_once(pipeline, monkeypatch):
     assert scans[AUGUST] == 1
     assert {scans[path] for path in pages(pipeline.www / "current") if path.endswith(".html")} == {1}
 
+    done = cunwu("reproduce", "HEAD~1", pipeline.www / "current", cwd=pipeline.work)
+
+    assert [path for path in pages(pipeline.www / "current") if path.endswith(AFTER)] == []
+    assert done.returncode == 0, done.stdout + done.stderr
+
 
 def test_a_number_that_tags_split_in_a_page_stops_the_publication(pipeline):
     pipeline.write("site_config/theme/items/finance.html.j2", SPLIT_MOBILE)
@@ -63,27 +67,3 @@ def test_a_number_that_tags_split_in_a_page_stops_the_publication(pipeline):
     assert "qingshi/finance/2026-08/index.html" in output
     assert "private-mobile" in output
     assert not (pipeline.www / "current").exists()
-
-
-def test_a_site_without_replacement_pages_is_reproduced(pipeline):
-    pipeline.deploy()
-
-    done = cunwu("reproduce", "HEAD~1", pipeline.www / "current", cwd=pipeline.work)
-
-    assert [path for path in pages(pipeline.www / "current") if path.endswith(AFTER)] == []
-    assert done.returncode == 0, done.stdout + done.stderr
-
-
-def test_a_runner_that_keeps_releases_closes_lists_after_starting_from_a_staged_cache(pipeline):
-    pipeline.deploy()
-    pipeline.check_out()
-    pipeline.variables = ("CI",)
-    pipeline.deploy()
-    first = (pipeline.www / "current").resolve()
-    assert LISTED[0] in (first / LIST_PAGE).read_text("utf-8")
-    replacement = (first / f"{LIST_PAGE}{AFTER}").read_bytes()
-
-    pipeline.now += timedelta(days=30)
-    pipeline.deploy()
-
-    assert (first / LIST_PAGE).read_bytes() == replacement

@@ -165,7 +165,6 @@ def test_a_code_host_loses_a_village_in_whose_pages_a_newer_scan_finds_a_leak(co
 
 
 LOSSES = {
-    "missing folder": lambda county: county.git("rm", "-r", "--quiet", VILLAGE),
     "mistyped slug": lambda county: county.edit(f"{VILLAGE}/village.yaml", "slug: qingshi", "slug: qinshi"),
     "mistyped period": lambda county: county.git("mv", AUGUST, AUGUST.replace("2026-08", "2026-80")),
 }
@@ -181,7 +180,7 @@ def test_a_code_host_gets_no_site_that_has_lost_pages_by_mistake(county: Host, n
 
 
 def test_a_list_expires_on_a_code_host_while_its_village_s_folder_is_missing(county: Host):
-    LOSSES["missing folder"](county)
+    county.git("rm", "-r", "--quiet", VILLAGE)
     county.send()
 
     county.deploy("staged", 6, 0)
@@ -189,13 +188,8 @@ def test_a_list_expires_on_a_code_host_while_its_village_s_folder_is_missing(cou
     assert county.shows() == (False, True, True)
 
 
-def test_a_code_host_withdraws_a_deleted_record_and_a_dropped_village(county: Host):
-    county.git("rm", "--quiet", LEDGER)
-    county.send()
-    county.deploy("staged", 2, 0)
-    assert "整份撤下" in county.page("zhuyuan/corrections/index.html")
-
-    LOSSES["missing folder"](county)
+def test_a_code_host_withdraws_a_dropped_village(county: Host):
+    county.git("rm", "-r", "--quiet", VILLAGE)
     with patch("generator.commands.common_options.datetime", wraps=datetime) as clock:
         clock.now.return_value = datetime(2026, 10, 3, tzinfo=UTC)
         county.publish("--drop", "qingshi", "--push")

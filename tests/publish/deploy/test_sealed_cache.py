@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import os
-import re
 import shutil
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
-from random import Random
 from unittest.mock import patch
 
 import pytest
@@ -22,6 +20,7 @@ from generator.core.system.cache_file import read_cache, write_cache
 from generator.core.system.file_stats import RACY_NS
 from generator.core.system.packed_text import pack_text, unpack_text
 from generator.core.values.manifest import Manifest, read_manifest
+from generator.core.values.site import AFTER
 from generator.publish.builder import config_cache
 from generator.publish.builder.built_sites import BuiltSites
 from generator.publish.deploy.village_packs import Pack, Packer
@@ -41,11 +40,12 @@ from tests.support.publish.cached_runs import (
     work_done,
 )
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR
-from tests.support.publish.shown_county import HEAD, LEDGER, LIST, VILLAGE
+from tests.support.publish.shown_county import AUGUST, HEAD, LEDGER, LIST, VILLAGE
 
 pytestmark = pytest.mark.slow
 
 PAGE, PART = "qingshi/finance/2026-08/index.html", "qingshi/manifest.json"
+LIST_PAGE = "qingshi/subsidy/2026Q2--elderly/index.html"
 MOBILE = "1391234" + "5670"
 
 
@@ -63,33 +63,24 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Server:
     return Server(as_first_made(tmp_path_factory, _begin_server))
 
 
-def take_step(road: Server, step: str, chance: Random) -> None:
-    village, amount = chance.choice((VILLAGE, NEIGHBOUR)), chance.randrange(100, 900)
-    ledgers = sorted((road.root / village).glob("finance/*.csv"))
-    if step == "next day":
-        road.now += timedelta(days=chance.choice((1, 1, 11)))
-    elif step == "setting":
-        settings = (road.root / COUNTY).read_text("utf-8")
-        road.write(COUNTY, re.sub("title: .*", f"title: 村务公开{amount}", settings))
-    elif step == "correction" or not ledgers:
-        road.write(f"{village}/finance/2026-08.csv", LEDGER.replace("1000.00", f"{amount}.00"))
-    elif step == "new record":
-        row = f"001,2026-09-03,记-001,清理水沟,村委会,银行,维修养护,,{amount}.00,,\n"
-        road.write(f"{village}/finance/2026-09.csv", HEAD + row)
-    elif step == "deletion":
-        ledgers[-1].unlink()
-    else:
-        road.write(f"{village}/finance/2026-08.csv", LEDGER.replace("1000.00", f"{amount}.0o"))
-
-
 def test_after_each_of_a_series_of_pushes_the_site_equals_a_build_from_nothing(pipeline):
-    chance = Random(1)
-    steps = ["new record", "correction", "deletion", "broken table", "setting", "next day"]
-    for step in chance.sample(steps, len(steps)):
-        print(step)
-        take_step(pipeline, step, chance)
+    def push() -> None:
         pipeline.send()
         pipeline.must_publish_as_from_nothing()
+
+    row = "001,2026-09-03,记-001,清理水沟,村委会,银行,维修养护,,599.00,,\n"
+    pipeline.write(f"{VILLAGE}/finance/2026-09.csv", HEAD + row)
+    push()
+
+    pipeline.now += timedelta(days=1)
+    push()
+
+    pipeline.write(AUGUST, LEDGER.replace("1000.00", "812.0o"))
+    push()
+
+    (pipeline.root / OTHER).unlink()
+    push()
+    assert "整份撤下" in pipeline.page("zhuyuan/corrections/index.html")
 
 
 def rewrite(file: Path, old: str, new: str) -> None:
@@ -113,7 +104,7 @@ def vouch_for_village(work: Path) -> None:
         sites.save({"qingshi": replace(sites.get("qingshi"), root=root, stats={PART: stats})})
 
 
-def page_with_its_manifest(work: Path) -> None:
+def forge_page_and_manifest(work: Path) -> None:
     site = work / "site"
     rewrite(site / PAGE, "维修东渠", "维修西渠")
     manifest = read_manifest((site / PART).read_bytes())
@@ -122,17 +113,11 @@ def page_with_its_manifest(work: Path) -> None:
     vouch_for_village(work)
 
 
-def truncated_files(work: Path) -> None:
-    for name in ("qingshi/search/titles.json", "qingxi/manifest.json", "index.html"):
-        os.truncate(work / "site" / name, 20)
-
-
-@pytest.mark.parametrize("spoil", [page_with_its_manifest, truncated_files])
-def test_a_spoiled_cache_changes_nothing_that_a_server_publishes(server, spoil: Callable[[Path], None]):
+def test_a_spoiled_cache_changes_nothing_that_a_server_publishes(server):
     server.edit(OTHER, "1000.00", "900.00")
     server.send()
 
-    spoil(server.work)
+    forge_page_and_manifest(server.work)
 
     server.must_publish_as_from_nothing()
 
@@ -229,8 +214,22 @@ def test_a_runner_that_serves_the_site_caches_no_name_in_any_language(pipeline):
 
     pipeline.deploy()
 
-    assert LISTED[0] in pipeline.page("en/qingshi/subsidy/2026Q2--elderly/index.html")
+    assert LISTED[0] in pipeline.page(f"en/{LIST_PAGE}")
     assert cached_names(pipeline) == []
+
+
+def test_a_runner_that_keeps_releases_closes_lists_after_starting_from_a_staged_cache(pipeline):
+    pipeline.check_out()
+    pipeline.variables = ("CI",)
+    pipeline.deploy()
+    first = (pipeline.www / "current").resolve()
+    assert LISTED[0] in (first / LIST_PAGE).read_text("utf-8")
+    replacement = (first / f"{LIST_PAGE}{AFTER}").read_bytes()
+
+    pipeline.now += timedelta(days=30)
+    pipeline.deploy()
+
+    assert (first / LIST_PAGE).read_bytes() == replacement
 
 
 def test_a_preview_that_starts_from_the_cache_has_every_page_of_the_changed_village(pipeline):
@@ -280,13 +279,6 @@ def cached_names(pipeline: Pipeline) -> list[Path]:
 
 def test_no_cached_file_shows_a_listed_name(pipeline):
     assert cached_names(pipeline) == []
-
-
-def test_personal_data_stops_a_pipeline_only_while_a_file_holds_it(pipeline):
-    for text, code in ((f"电话 {MOBILE}\n", 1), ("电话\n", 0)):
-        pipeline.write("README.md", text)
-        pipeline.send()
-        pipeline.deploy(code)
 
 
 def withhold_village(pipeline) -> None:

@@ -39,12 +39,6 @@ def article_of(page: str) -> str:
     return match[0].replace('<span class="whole">', "").replace("</span>", "")
 
 
-def test_a_list_that_is_still_displayed_comes_back_with_it(published: Path):
-    put_back(published)
-
-    assert shown_in(published / "www/current") == [LIST]
-
-
 @pytest.mark.parametrize("options", [(), ("--to", "1")])
 def test_a_list_whose_display_is_over_does_not_come_back_in_any_file(
     published: Path, options: tuple[str, ...]
@@ -181,11 +175,11 @@ def test_a_site_that_was_put_back_goes_when_somebody_publishes_by_hand(published
     assert "修三组路灯和水管" in served(published, "xi/finance/2026-02/index.html")
 
 
-def test_a_list_whose_display_ends_leaves_the_site_that_stays(
+def test_a_list_comes_back_while_on_display_and_then_leaves_the_site_that_stays(
     published: Path, monkeypatch: pytest.MonkeyPatch
 ):
     put_back(published)
-    assert shown_in(published / "www/current") != []
+    assert shown_in(published / "www/current") == [LIST]
     monkeypatch.setattr(
         "generator.publish.steps.publish_options.day_of_lists", lambda *_days: date(2026, 3, 21)
     )

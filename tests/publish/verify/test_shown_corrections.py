@@ -18,7 +18,6 @@ from tests.support.publish.shown_county import (
     HEAD,
     LINE,
     LIST,
-    PERSONS,
     REGISTER,
     VILLAGE,
     ShownCounty,
@@ -108,24 +107,20 @@ def test_a_change_that_leaves_every_page_as_it_was_is_no_correction(county: Show
     assert county.site_changes() == []
 
 
-def test_a_list_s_correction_has_no_names_and_survives_expiry(county: ShownCounty):
-    county.write(LIST, PERSONS)
-    county.append(REGISTER, POSTED_LIST)
-    county.run("privacy", "seal")
-    county.publish()
-    county.edit(LIST, "牟某壬,2.00,月,50.00,100.00", "向某甲,3.00,月,50.00,150.00")
-    county.append(REGISTER, POSTED_LIST.replace(",1,公开,", ",2,更正,").replace("\n", "月数记错\n"))
-    county.run("privacy", "seal")
-    county.publish()
-    corrected = county.correction_summaries()
-    county.edit(SETTINGS, "2026-09-25", "2026-12-01")
-    county.run("privacy", "expire")
-    county.publish()
+def test_a_list_s_correction_has_no_names_and_survives_expiry(listed: ShownCounty):
+    listed.edit(LIST, "牟某壬,2.00,月,50.00,100.00", "向某甲,3.00,月,50.00,150.00")
+    listed.append(REGISTER, POSTED_LIST.replace(",1,公开,", ",2,更正,").replace("\n", "月数记错\n"))
+    listed.run("privacy", "seal")
+    listed.publish()
+    corrected = listed.correction_summaries()
+    listed.edit(SETTINGS, "2026-09-25", "2026-12-01")
+    listed.run("privacy", "expire")
+    listed.publish()
 
     assert corrected[0] == (QUARTER, "改动", "50.00")
-    assert county.correction_summaries() == corrected
-    assert "某" not in county.served("corrections/index.html") + json.dumps(
-        county.corrections(), ensure_ascii=False
+    assert listed.correction_summaries() == corrected
+    assert "某" not in listed.served("corrections/index.html") + json.dumps(
+        listed.corrections(), ensure_ascii=False
     )
 
 
