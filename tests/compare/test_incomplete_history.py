@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.cli import cunwu
+from tests.support.edits import reports
 from tests.support.edits.county import EditedCounty, make_edited_county
 from tests.support.edits.facts import first_village
 from tests.support.edits.files import FOLDER
@@ -16,6 +17,7 @@ from tests.support.once import as_first_made
 pytestmark = pytest.mark.slow
 
 OCTOBER = f"{FOLDER}/finance/2025-10.csv"
+NAME = "Marlow Pruitt"
 REPORT = ("diff", "--corrections", "2025-01-01", "2099-12-31")
 
 
@@ -55,3 +57,25 @@ def test_a_split_of_an_unreadable_version_is_not_compared_and_has_no_amount(coun
 
     summary = json.loads(output)["summary"]
     assert (summary["refused"], summary["removed"], summary["amount"]) == (1, 0, "0.00")
+
+
+def test_a_purged_name_returns_in_no_report_of_a_split(county: EditedCounty, tmp_path: Path):
+    village = first_village()
+    village.filings["2025-10"].split = "account"
+    entry = village.entries[f"Gate hung by {NAME}"]
+    entry.description = "Gate hung"
+    entry.amount += 70
+    county.stage(first_village(), village)
+    county.commit("Checked against the vouchers")
+    county.publish()
+    (tmp_path / "name").write_text(NAME, "utf-8")
+    why = ("--kind", "name", "--role", "Administrator", "--reason", "A name was published", "--unsigned")
+    county.run("privacy", "purge", "--value-from", tmp_path / "name", *why, "--yes")
+    county.publish()
+
+    report = reports.corrections_json(county)
+    diff = reports.diff_json(county)
+
+    assert report.values["money"] == diff.values["summary"]["amount"] == "70.00"
+    assert not [output.name for output in (report, diff, reports.row_log(county)) if output.states(NAME)]
+    assert not reports.public_files_with(county, (NAME,))
