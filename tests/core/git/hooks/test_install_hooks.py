@@ -69,6 +69,17 @@ def test_a_leak_stops_the_commit_and_says_where_and_what_to_do(guarded: Repo):
     assert PHONE not in done.stderr + done.stdout
 
 
+def test_the_hook_checks_staged_content_and_not_the_working_tree(guarded: Repo):
+    guarded.write("a.csv", LEAK)
+    guarded.git("add", "--all")
+    guarded.write("a.csv", CLEAN)
+    assert guarded.attempt("commit", "-m", "公开").returncode == 1
+
+    guarded.git("add", "--all")
+    guarded.write("b.csv", LEAK)
+    assert guarded.attempt("commit", "-m", "公开").returncode == 0
+
+
 def test_a_commit_of_named_files_from_a_folder_below_is_looked_at_as_well(guarded: Repo):
     slip(guarded, CLEAN)
     guarded.write("content/a.csv", LEAK)
@@ -186,6 +197,17 @@ def test_a_leak_stops_the_push_even_if_a_later_commit_removes_it(here: Repo, ser
     assert PHONE not in done.stderr
 
 
+def test_a_leak_in_the_message_of_an_earlier_commit_stops_the_push(here: Repo, server: Repo):
+    here.commit(f"户主 {PERSON}", content__b=CLEAN)
+    here.commit(content__b=CLEAN * 2)
+
+    done = here.attempt("push", "origin", "main")
+
+    assert done.returncode != 0
+    assert "提交说明" in done.stderr
+    assert PERSON not in done.stderr
+
+
 def test_a_new_branch_is_looked_at_whole_and_by_its_own_commits_alone(here: Repo, server: Repo):
     here.git("switch", "--quiet", "--create", "clean")
     here.commit(content__b=CLEAN)
@@ -197,6 +219,14 @@ def test_a_new_branch_is_looked_at_whole_and_by_its_own_commits_alone(here: Repo
 
     assert here.attempt("push", "origin", "leaking").returncode != 0
     assert server.git("for-each-ref", "--format=%(refname:short)").split() == ["clean", "main"]
+
+
+def test_the_first_push_to_an_empty_server_is_looked_at(here: Repo, tmp_path: Path):
+    hub = Repo(tmp_path / "empty.git", bare=True)
+    install_hooks(hub.root, is_server=True, force=False)
+    here.commit(content__a=LEAK)
+
+    assert here.attempt("push", hub.root, "main").returncode != 0
 
 
 def test_one_leaking_branch_stops_the_others_of_its_push(here: Repo, server: Repo):
