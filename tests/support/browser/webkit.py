@@ -41,6 +41,12 @@ class WebKit:
         """Return ``member``, such as "innerText", of the first element that matches."""
         return self.send("/execute/sync", script=f"return arguments[0].{member}", args=[self._find(selector)])
 
+    def redrawn_text(self, selector: str) -> str:
+        """Return the text of an element that the page may replace at any moment."""
+        text = f"document.querySelector({json.dumps(selector)})?.innerText"
+        _wait(lambda: self.evaluate(text), f"{selector} never appears")
+        return self.evaluate(text)
+
     def tap(self, selector: str) -> None:
         self.on(selector, "scrollIntoView({block: 'center'})")
         (element,) = self._find(selector).values()

@@ -38,5 +38,5 @@ def test_a_villager_reads_the_four_subjects_opens_a_payment_and_asks(address: st
         phone.send("/url", url=home)
         phone.on("#q", "value = '村里还有多少钱'")
         phone.follow("[data-find] button")
-        assert "669,029.07" in phone.on("[data-answer] [data-sentence]", "innerText")
+        assert "669,029.07" in phone.redrawn_text("[data-answer] [data-sentence]")
         assert phone.evaluate(FITS)
