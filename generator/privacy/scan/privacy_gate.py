@@ -196,9 +196,9 @@ class PrivacyGate:
         return list(map(oversized_as_warning, self._scan_paths(stray_paths, self._offices(None))))
 
     def leaks_of_receipts(
-        self, villages: Iterable[Village], progress: Callable[[int, int], None]
+        self, villages: Iterable[Village], progress: Callable[[int, int], None], copies: Sequence[Path] = ()
     ) -> list[Leak]:
-        """Return the leaks visible on the county's stored receipts; each receipt is read once."""
+        """Return the leaks visible on the stored receipts, or on ``copies`` of some; each is read once."""
         folder = self._config.settings.receipts
         if folder is None:
             return []
@@ -206,11 +206,11 @@ class PrivacyGate:
 
         contacts = (contact for village in villages for contact in self._contacts_of(village))
         offices = office_lines(public_contacts(self._config, contacts))
-        paths = [folder / name for name in ReceiptFolder(folder).names()]
+        paths = copies or [folder / name for name in ReceiptFolder(folder).names()]
         pictures = [Picture(str(path), is_content=True, sha256=path.stem) for path in paths]
         leaks_by_path = scan_pictures(pictures, offices, progress)
         return self._not_allowed(
-            leak._replace(file=self._config.display_path(Path(path)))
+            leak._replace(file=self._config.display_path(folder.joinpath(*Path(path).parts[-2:])))
             for path, leaks in leaks_by_path.items()
             for leak in leaks
         )

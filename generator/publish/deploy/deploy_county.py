@@ -13,7 +13,7 @@ from __future__ import annotations
 import hashlib
 import shutil
 import sys
-from collections.abc import Container, Mapping
+from collections.abc import Mapping
 from contextlib import nullcontext, redirect_stdout, suppress
 from pathlib import Path
 
@@ -290,7 +290,8 @@ class _Deployment(JobRun):
                 return
             notices = _hold_lists(job._replace(root=last.root), last.tip)
             has_expired_list = last.has_expired_list(job.day)
-            is_due = last.end_allowances(job.day) or has_expired_list or self._may_be_undelivered(last)
+            has_ended_allowance = last.end_allowances(job.day)
+            is_due = has_expired_list or has_ended_allowance or self._may_be_undelivered(last)
             if not (is_due or last.is_of_other_version()):
                 return
             if has_expired_list:
@@ -299,10 +300,10 @@ class _Deployment(JobRun):
                     "fix the problem above at once, and publish again"
                 )
             if not self._has_committed:  # else it is the log that cannot be pushed
-                again, report = self._rebuild(last)
-                if not (is_due or report.withheld):
+                again, has_leaks = self._rebuild(last)
+                if not (is_due or has_leaks):
                     return
-                self._republish(clone, last, again, report)
+                self._republish(clone, last, again)
                 self._report(notices)
         if self.has_republished and job.is_staged and job.bucket:
             # The upload is still to come, and may fail.
@@ -330,23 +331,29 @@ class _Deployment(JobRun):
         # A code host may have ignored the deployment that took a list down.
         return REFUSED in last.trailers
 
-    def _rebuild(self, last: LastPublication) -> tuple[_Deployment, BuildReport]:
-        """Build the last published commit as of today; return the run that can publish it, and its report."""
+    def _rebuild(self, last: LastPublication) -> tuple[_Deployment, bool]:
+        """Build the last published commit as of today; return its run, and whether leaks were left out."""
+        # Imported late, because the detectors are slow to import.
+        from generator.publish.deploy.leaking_files import LeakingFiles
+
         self.console.say("== " + _("Checking the last published commit for expired lists and personal data"))
-        job = self.job._replace(root=last.root, check_format="text", summary=None, is_takedown=True)
+        leaking = LeakingFiles(last, self.job.day, self.console.pictures_read)
+        dropped = leaking.served_villages()
+        job = self.job._replace(
+            root=last.root, check_format="text", summary=None, is_takedown=True, dropped=dropped
+        )
         again = _Deployment(self.steps._replace(job=job))
         copy = WorkClone.at(job.root)
         if last.restore_lists(job.lists_address, job.branch):
             again._fetch_receipts(copy, "")
-        return again, again._build()
+        has_removed_files = leaking.remove()
+        report = again._build()
+        return again, bool(dropped or has_removed_files or report.withheld)
 
-    def _republish(
-        self, clone: WorkClone, last: LastPublication, again: _Deployment, report: BuildReport
-    ) -> None:
+    def _republish(self, clone: WorkClone, last: LastPublication, again: _Deployment) -> None:
         job = again.job
         if job.is_staged:
             (job.target / CURRENT).unlink(missing_ok=True)
-        again._scan("", {error.place.file for village in report.withheld for error in village.errors})
         if again.exit_code and job.is_staged:
             return
         again._verify_history()
@@ -467,14 +474,14 @@ class _Deployment(JobRun):
                     self.steps.fetch_receipts()
                 clone.write_note("cunwu-receipts", state)
 
-    def _scan(self, examined: str, withheld: Container[str] = ()) -> None:
+    def _scan(self, examined: str) -> None:
         if examined and self.job.is_server:
             return
         with (
             self.step(_("the scan for personal data did not finish; see above"), title=_("Personal data")),
             redirect_stdout(sys.stderr),
         ):
-            is_clean = self.steps.scan(examined, withheld)
+            is_clean = self.steps.scan(examined)
             if not is_clean and examined and self.job.is_pipeline:
                 # Judge by the current files, as without a cache: a later commit may have removed the value.
                 is_clean = self.steps.scan("")

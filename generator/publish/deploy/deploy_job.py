@@ -38,6 +38,7 @@ class DeployJob(NamedTuple):
     pages_host: str = ""  # the code host whose Pages serve the site, and limit its size
     summary: Path | None = None  # the file that a code host shows as the summary of the run
     is_takedown: bool = False  # the last publication is repeated without its expired lists
+    dropped: tuple[str, ...] = ()  # the slugs of the villages whose live pages a takedown may not keep
     check_format: str = "text"
     is_server: bool = False  # on the county's server, whose hook has scanned each commit
     is_night: bool = False  # nobody watches the output, so any problem that needs a person fails the run

@@ -6,7 +6,6 @@ The steps that most pushes do not need are imported late.
 from __future__ import annotations
 
 import os
-from collections.abc import Container
 from typing import NamedTuple
 
 from generator.core.language import for_user, in_user_language
@@ -46,11 +45,8 @@ class JobSteps(NamedTuple):
 
         fetch_receipts(self.job.root, self.job.lists_address, self.console, repairs=self.job.is_night)
 
-    def scan(self, since: str, withheld: Container[str] = ()) -> bool:
-        """Return whether the commits after ``since``, or for "" all files, are free of personal data.
-
-        The files ``withheld`` do not count, because the build has left out their villages.
-        """
+    def scan(self, since: str) -> bool:
+        """Return whether the commits after ``since``, or for "" all files, are free of personal data."""
         from generator.check.reports.leak_report import ErasedPushError, find_leaks, print_leaks
 
         try:
@@ -66,7 +62,7 @@ class JobSteps(NamedTuple):
             self.console.warn(str(error))
             return False
         print_leaks(leaks, tally, self.console)
-        return not has_errors(leak for leak in leaks if leak.file not in withheld)
+        return not has_errors(leaks)
 
     def build(self, *, is_whole: bool) -> BuildReport:
         """Build the site."""
@@ -139,6 +135,7 @@ class JobSteps(NamedTuple):
             branch=job.branch,
             pages_host=job.pages_host,
             is_takedown=job.is_takedown,
+            dropped=job.dropped,
             has_compressed_copies=job.serves_compressed_copies,
             pipeline=pipeline,
         )

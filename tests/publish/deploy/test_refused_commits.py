@@ -22,6 +22,8 @@ from generator.publish.deploy.deploy_job import PROBLEMS_NOTE
 from generator.publish.site_size import HOST_LIMITS
 from generator.render.data import load_village
 from tests.support.git.repositories import Repo
+from tests.support.ocr.models import MODELS
+from tests.support.ocr.photographs import printed
 from tests.support.once import as_first_made
 from tests.support.publish.hooked_server import COUNTY, LISTED, NEIGHBOUR, POSTED_LIST, HookedServer
 from tests.support.publish.shown_county import AUGUST, LIST, PERSONS, REGISTER, VILLAGE
@@ -31,6 +33,7 @@ pytestmark = pytest.mark.slow
 ROADS = {"staged": ("CI", "CUNWU_STAGED"), "gitea": ("CI",)}
 EARLIER, LATER = (f"qingshi/subsidy/{quarter}--elderly/index.html" for quarter in ("2026Q2", "2026Q1"))
 LEDGER, PAGE = f"{NEIGHBOUR}/finance/2026-08.csv", "zhuyuan/finance/2026-08/index.html"
+MOBILE = "1391234" + "5670"
 STILL_ONLINE = "期满的名单还在网上，没能撤下"
 
 
@@ -67,7 +70,22 @@ class Host(HookedServer):
 
 
 def add_phone_number(county: Host) -> None:
-    county.edit(LEDGER, "修剪竹林", "修剪竹林1391234" + "5670")
+    county.edit(LEDGER, "修剪竹林", f"修剪竹林{MOBILE}")
+
+
+def attach_receipt(county: Host, slug: str) -> None:
+    """Attach the picture receipt.jpg to a row of the village, and store it in the private repository."""
+    lists = Repo(county.folder / "private")
+    row = ("--village", slug, "--item", "finance", "--period", "2026-08", "--row", "002")
+    county.run("attach", county.folder / "receipt.jpg", *row, "--caption", "收据", "--looked-at")
+    for receipt in (county.root / "receipts").rglob("*.jpg"):
+        blob = lists.git("hash-object", "-w", str(receipt)).strip()
+        lists.git("update-ref", f"{RECEIPTS}{receipt.parent.name}/{receipt.name}", blob)
+
+
+def allow_mobile(county: Host, file: str, until: str) -> None:
+    entry = f'file: "{file}", kind: mobile, until: {until}, reason: 值班, role: 主任'
+    county.write(ALLOWLIST, f"allow: [{{{entry}}}]")
 
 
 def purge_listed_name(county: Host) -> None:
@@ -88,11 +106,7 @@ def _make(folder: Path) -> None:
     county.append(REGISTER, POSTED_LIST.replace("Q2", "Q1").replace("10-05", "10-25"))
     county.run("privacy", "seal")
     Image.new("RGB", (600, 400), "white").save(folder / "receipt.jpg")
-    row = ("--village", "qingshi", "--item", "finance", "--period", "2026-08", "--row", "002")
-    county.run("attach", folder / "receipt.jpg", *row, "--caption", "收据", "--looked-at")
-    (receipt,) = (county.root / "receipts").rglob("*.jpg")
-    blob = lists.git("hash-object", "-w", str(receipt)).strip()
-    lists.git("update-ref", f"{RECEIPTS}{receipt.parent.name}/{receipt.name}", blob)
+    attach_receipt(county, "qingshi")
     (county.root / "content_private").rename(lists.root / "content")
     lists.commit("名单")
     county.edit(COUNTY, "content_private", "../private/content")
@@ -135,9 +149,7 @@ def test_a_list_expires_and_nothing_of_the_refused_commit_is_published(county: H
 @pytest.mark.parametrize(("road", "code", "is_withdrawn"), [("staged", 0, False), ("gitea", 1, True)])
 def test_a_number_leaves_the_site_with_its_allowance(county: Host, road: str, code: int, is_withdrawn: bool):
     add_phone_number(county)
-    until = "2026-12-31" if is_withdrawn else "2026-10-02"
-    entry = f"file: {LEDGER}, kind: mobile, until: {until}, reason: 值班, role: 主任"
-    county.write(ALLOWLIST, f"allow: [{{{entry}}}]")
+    allow_mobile(county, LEDGER, "2026-12-31" if is_withdrawn else "2026-10-02")
     county.send()
     county.deploy(road, 2, 0)
     if is_withdrawn:
@@ -149,6 +161,37 @@ def test_a_number_leaves_the_site_with_its_allowance(county: Host, road: str, co
 
     assert not (county.www / "current/zhuyuan").exists()
     assert county.shows() == (True, True, True)
+
+
+def test_a_custom_page_leaves_the_site_with_its_allowance(county: Host):
+    county.write("docs/duty.md", f"# 防汛值班\n\n{MOBILE}\n")
+    county.write("mkdocs.yml", "site_name: 村务公开\nplugins: [cunwu]\nnav: [duty.md]\n")
+    allow_mobile(county, "**/duty**", "2026-10-05")
+    county.send()
+    county.deploy("gitea", 2, 0, verifies=False)
+    assert MOBILE in county.page("duty/index.html")
+
+    county.deploy("gitea", 6, 1)
+
+    assert not (county.www / "current/duty").exists()
+    assert county.shows() == (False, True, True)
+
+
+@pytest.mark.parametrize(("road", "code"), [("staged", 0), ("gitea", 1)])
+@pytest.mark.usefixtures("system_tools")
+def test_a_receipt_leaves_the_site_with_its_allowance(county: Host, road: str, code: int):
+    printed([[f"电话 {MOBILE}"]], (400,)).save(county.folder / "receipt.jpg")
+    attach_receipt(county, "zhuyuan")
+    county.append(COUNTY, f"ocr_models: {MODELS}\n")
+    allow_mobile(county, "receipts/**", "2026-10-05")
+    county.send()
+    county.deploy(road, 2, 0, verifies=False)
+    assert any(county.www.glob("current/zhuyuan/receipts/*/*.jpg"))
+
+    county.deploy(road, 6, code)
+
+    assert county.shows() == (False, True, True)
+    assert not any(county.www.glob("current/zhuyuan/receipts/*/*.jpg"))
 
 
 def test_a_code_host_loses_a_village_in_whose_pages_a_newer_scan_finds_a_leak(county: Host, monkeypatch):
