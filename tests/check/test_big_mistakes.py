@@ -46,6 +46,7 @@ def checked(root: Path, files: dict[str, str]) -> dict[str, Resource]:
         (WAN + ROWS, None, "unit-doubt"),
         (WAN + ROWS + ",合计,21000,12400\n", None, "unit-doubt"),
         (WAN_COLUMNS + ROWS, None, "unit-doubt"),
+        (WAN + "2026-10-04,收冷库租金,21000,\n", None, "unit-doubt"),
         (REMARKS + DITTOS, 2, "row-swallowed"),
         ((REMARKS + DITTOS).replace(",", "\t"), 2, "row-swallowed"),
         (HEAD + ROWS + '2026-10-12,",,760\n2026-10-13,",,720\n', 4, "row-swallowed"),

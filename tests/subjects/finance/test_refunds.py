@@ -29,6 +29,14 @@ def test_a_reversal_is_sure_unless_it_fits_another_payment(other: Cells, link: s
     assert (refund.of.day.day, refund.by.day.day, refund.amount, refund.is_sure) == (5, 9, 800, is_sure)
 
 
+def test_a_refund_on_the_date_of_its_only_payment_is_sure():
+    ledger = ledger_of({"2026-07": [*OPENINGS, PAID, payment(5, -800)]})
+
+    [refund] = ledger.refunds
+
+    assert refund.is_sure
+
+
 def test_a_refund_cancels_a_payment_only_in_a_sum_that_has_both():
     ledger = ledger_of({"2026-07": [*OPENINGS, PAID], "2026-08": [payment(9, -800)]})
     paid, refund = ledger.entries

@@ -21,6 +21,11 @@ CASES = {
         ["flag 50000"],
     ),
     "above the price": (DEAR, PAID, ["flag 5000"]),
+    "above the price with what was paid elsewhere": (
+        {"projects/2026.csv": project(70_000, 60_000, 不经村账="20000")},
+        PAID,
+        ["flag 10000"],
+    ),
     "added by a meeting": (DEAR | decision("2026-07-01", "追加", "项目 2026-02", 金额=5000), PAID, []),
 }
 

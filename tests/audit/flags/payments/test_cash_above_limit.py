@@ -13,6 +13,7 @@ from tests.support.flags.entries import cash, outcomes
 CASES = {
     "the example": (cash(until=27), "flag 12100"),
     "the day before a payout": (cash(until=4), ""),
+    "paid out on the third working day": (cash(until=6), ""),
 }
 
 
