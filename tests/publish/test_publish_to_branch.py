@@ -26,9 +26,9 @@ def county(tmp_path: Path) -> County:
     return County(tmp_path)
 
 
-def branched(repo: Repo, release: Path) -> dict[str, bytes]:
+def branched(repo: Repo, release: Path, omitted: frozenset[str] = frozenset()) -> dict[str, bytes]:
     """Put a release on the branch; return what the branch holds, after git has looked it all through."""
-    put_on_branch(repo.root, release, "pages", "", "公开", forgets=False)
+    put_on_branch(repo.root, release, "pages", "", "公开", forgets=False, omitted=omitted)
     assert repo.git("fsck", "--strict", "--no-dangling") == ""
     paths = repo.git("ls-tree", "-r", "--name-only", "pages").split("\n")
     return {path: repo.output("cat-file", "blob", f"pages:{path}") for path in paths}
@@ -64,6 +64,15 @@ def test_a_village_that_is_gone_leaves_the_branch(repo: Repo, county: County):
     release = county.release()
 
     assert branched(repo, release) == shown(release)
+
+
+def test_an_omitted_file_leaves_the_branch_although_its_village_did_not_change(repo: Repo, county: County):
+    omitted = frozenset({"qingshi/data/finance.csv"})
+    before = branched(repo, county.release())
+
+    after = branched(repo, county.release(), omitted)
+
+    assert before.keys() - after.keys() == omitted
 
 
 def test_a_branch_that_somebody_changed_by_hand_shows_what_is_served_again(repo: Repo, county: County):

@@ -24,6 +24,7 @@ Gift for Alice Hart, born on the {4th of March, 2019}
 Crowther, born {4 March 1951}
 Funeral grant (DOB {12/07/48})
 name=Edith Crowther; date_of_birth={2011-03-04}
+name=Edith Crowther; address={14 Mill Lane}; date_of_birth={2011-03-04}
 村委会慰问李桂兰（三组{12号}）
 张三幸福路{12号}房屋维修
 何秀英，青石村一组{２８号}
