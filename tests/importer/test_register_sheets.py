@@ -80,6 +80,16 @@ def test_a_missing_part_of_a_sum_is_computed_and_reported():
     assert "sheet-amount-reckoned" in reported_codes(report)
 
 
+def test_a_computed_amount_below_its_column_s_minimum_is_left_empty():
+    heading = ["资产名称", "原值（元）", "净值（元）"]
+    title = "竹园村集体资产台账（2026年12月31日）"
+    rows = [["抽水机", 3000, 3200], ["打谷机", 3000, 3000]]
+
+    report = put(("资产.xlsx", xlsx([[title], heading, *rows])))
+
+    assert [row["累计折旧"] for row in report.placed[0].rows()] == ["", "0.00"]
+
+
 def test_a_title_with_another_kind_of_period_than_the_item_s_is_reported():
     title = ["青石村2026年下半年耕地地力保护补贴发放表"]
 

@@ -17,6 +17,7 @@ from generator.compare.changes.snapshots import Snapshot
 from generator.compare.diff.meaning_phrases import meaning_lines
 from generator.core.config.county_config import CountyConfig, load_config
 from generator.core.language import translate_message
+from generator.core.values.period import Period
 from generator.core.values.village import Village
 from tests.support.chinese_sample import chinese_sample
 
@@ -242,6 +243,15 @@ def test_an_entry_that_moves_to_another_period_counts_once(config: CountyConfig,
 
     assert [change.amount for change in changes.records][::step] == [3200, 0]
     assert named(changes)[::step] == [("EntriesLeft",), ("EntriesArrived",)]
+
+
+def test_each_period_of_a_moved_entry_names_the_other_period(config: CountyConfig):
+    before = {MONTH: BANK, NEXT_MONTH: november(56800)}
+    after = {MONTH: BANK.replace(CANAL, ""), NEXT_MONTH: november(60000, LATER_CANAL)}
+
+    left, arrived = meanings(compared(config, before, after))
+
+    assert (left.period, arrived.period) == (Period.parse("2026-11"), Period.parse("2026-10"))
 
 
 @pytest.mark.parametrize(

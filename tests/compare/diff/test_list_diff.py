@@ -37,6 +37,13 @@ def test_only_joiners_leavers_and_changes_are_reported(after, expected):
     assert [(kind, row.line) for table in tables for kind, row, _cells in table.entered.by_line()] == expected
 
 
+def test_a_changed_amount_goes_from_the_old_value_to_the_new_one():
+    [table] = compared("一组,田某甲,50,", "一组,田某甲,70,").tables
+
+    [row] = table.difference.changed
+    assert [(cell.column, cell.before, cell.after) for cell in row.cells] == [("金额", "50", "70")]
+
+
 def test_a_name_is_hidden_in_whichever_column_it_is():
     changes = compared("一组,田某甲,50,", "一组,田某甲,50,田某乙代领 田某丙,60,田某丁,")
 

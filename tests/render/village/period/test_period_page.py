@@ -69,6 +69,16 @@ def test_neighbouring_periods_of_one_scheme_are_linked(sites):
     assert "2026年第一季度 耕地地力保护补贴" not in parsed.text
 
 
+def test_the_second_record_of_an_item_links_to_the_first(county: SmallCounty):
+    opening = ledger("1,期初,村委会,银行,期初,,,1000.00")
+    county.put("finance/2026-08.csv", opening.replace("2026-09", "2026-08"))
+    county.put("finance/2026-09.csv", opening)
+
+    parsed = Parsed(page_at(county.site(), "finance/2026-09/").content)
+
+    assert "../../../liuhe/finance/2026-08/" in parsed.values("href")
+
+
 def test_a_document_is_called_by_its_own_name(sites):
     parsed = page(sites, "qingshi", "notice/2026-08-03--water/")
 
