@@ -42,14 +42,16 @@ def delete_expired_copies(
     roots = [record_root.folder for record_root in unversioned]
     intact = _intact_parties(held, roots)
     for folder, names in held.items():
-        if _is_in_use(names, roots, intact):
+        expired = _expired_paths(folder, names, roots, intact)
+        if not expired:
             continue
         try:
             stored = find_submission(record_roots.main_repository, contents_store, f"{BRANCH}{folder.name}")
         except GitRefusedError:
             continue
         if stored.submission.state is SubmissionStatus.LANDED:
-            contents_store.deletions.delete(folder)
+            for path in expired:
+                contents_store.deletions.delete(path)
 
 
 def _intact_parties(held: Mapping[Path, Sequence[Path]], roots: Sequence[Path]) -> set[Path]:
@@ -64,14 +66,22 @@ def _intact_parties(held: Mapping[Path, Sequence[Path]], roots: Sequence[Path]) 
     }
 
 
-def _is_in_use(names: Sequence[Path], roots: Sequence[Path], intact: set[Path]) -> bool:
-    """Return whether one of a submission's lists still exists; without lists, if its parties are intact."""
+def _expired_paths(
+    folder: Path, names: Sequence[Path], roots: Sequence[Path], intact: set[Path]
+) -> list[Path]:
+    """Return the copies of a submission's lists that are gone, or its whole ``folder`` if all are.
+
+    A submission without lists keeps its folder while its parties are ``intact``.
+    """
     parties = {name for name in names if name.name.endswith(PARTIES_SUFFIX)}
     lists = [
         name
         for name in names
         if name.name != ANSWERS and name.parent.name != INVOICES and name not in parties
     ]
-    if lists:
-        return any((root / name).exists() for root in roots for name in lists)
-    return bool(parties) and parties <= intact
+    gone = [name for name in lists if not any((root / name).exists() for root in roots)]
+    if len(gone) < len(lists):
+        return [folder / version / name for version in ("old", "new") for name in gone]
+    if not lists and parties and parties <= intact:
+        return []
+    return [folder]
